@@ -3,12 +3,14 @@ package io.murmur.sim.engine;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A fixed number of platform threads that work through the shards together. The caller is one of them. A step ends at a
- * barrier. Threads spin there for a moment before they yield, since the next step begins within microseconds.
+ * barrier. Threads spin there for a moment before they park, since the next step often begins within
+ * microseconds. A parked thread leaves its core to the compiler, and to other programs.
  */
 final class WorkerPool implements AutoCloseable {
     private static final int SPINS = 2_000;
@@ -20,6 +22,7 @@ final class WorkerPool implements AutoCloseable {
     private final AtomicInteger next = new AtomicInteger();
     private final AtomicInteger busy = new AtomicInteger();
     private volatile int step;
+    private volatile Thread caller = Thread.currentThread();
     private volatile boolean closed;
     private volatile @Nullable Throwable failure;
     private Consumer<Shard> task = shard -> {};
@@ -49,7 +52,9 @@ final class WorkerPool implements AutoCloseable {
         task = work;
         next.set(0);
         busy.set(threads.length);
+        caller = Thread.currentThread();
         step++;
+        wake();
         labour(workers[0]);
         for (int spins = 0; busy.get() > 0; spins++) {
             pause(spins);
@@ -74,7 +79,9 @@ final class WorkerPool implements AutoCloseable {
             if (!closed) {
                 done = step;
                 labour(worker);
-                busy.decrementAndGet();
+                if (busy.decrementAndGet() == 0) {
+                    LockSupport.unpark(caller);
+                }
             }
         }
     }
@@ -91,16 +98,21 @@ final class WorkerPool implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // a barrier of a few threads that meet every few microseconds
+    private void wake() {
+        for (Thread thread : threads) {
+            LockSupport.unpark(thread);
+        }
+    }
+
     private static void pause(int spins) {
         if (spins < SPINS) {
             Thread.onSpinWait();
         } else {
-            Thread.yield();
+            LockSupport.park();
         }
     }
 
-    /** Returns the CPU time that the workers have used so far, in nanoseconds. Their waiting counts. */
+    /** Returns the CPU time that the workers have used so far, in nanoseconds. Their spinning counts. */
     long cpuNanos() {
         long sum = THREADS.getCurrentThreadCpuTime();
         for (Thread thread : threads) {
@@ -112,5 +124,6 @@ final class WorkerPool implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        wake();
     }
 }
