@@ -265,7 +265,9 @@ final class ElectionContext {
      * Relays a message to the members in its slice, if this member holds the configuration that the slice refers to.
      */
     void passOn(ElectionMessage.Circular circular) {
-        if (circular.term() >= term && circular.stamp().equals(configuration.stamp())) {
+        if (!circular.slice().isEmpty()
+                && circular.term() >= term
+                && circular.stamp().equals(configuration.stamp())) {
             for (int place = 0; place < configuration.members().size(); place++) {
                 if (circular.slice().contains(place)) {
                     send(configuration.members().at(place), circular.passedOn());

@@ -157,10 +157,13 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
 
     /** Returns the groups that this agent may act as leader of at a moment. */
     public List<Long> led(long nowNanos) {
-        return memberships.stream()
-                .filter(membership -> membership.election().acts(nowNanos))
-                .map(LocalGroup::group)
-                .toList();
+        List<Long> led = new ArrayList<>(0);
+        for (LocalGroup membership : memberships) {
+            if (membership.election().acts(nowNanos)) {
+                led.add(membership.group());
+            }
+        }
+        return led;
     }
 
     /**
@@ -350,9 +353,12 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
 
     /** Returns whether each group has a leader, or does without this agent's vote. */
     public boolean areLed() {
-        return memberships.stream()
-                .allMatch(membership ->
-                        membership.isLed() || !membership.election().votes());
+        for (LocalGroup membership : memberships) {
+            if (!membership.isLed() && membership.election().votes()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Takes an election message. Returns false if the agent is no member of the group that it is about. */

@@ -11,9 +11,11 @@ public final class Ids {
     public static final Ids NONE = new Ids(new long[0]);
 
     private final long[] ids;
+    private final boolean ascending;
 
     private Ids(long[] ids) {
         this.ids = ids;
+        this.ascending = isAscending(ids);
     }
 
     /**
@@ -40,7 +42,7 @@ public final class Ids {
 
     /** Returns whether these ids are in ascending order. */
     boolean isAscending() {
-        return isAscending(ids);
+        return ascending;
     }
 
     /** Returns whether no id occurs twice, and none is 0. */
@@ -94,6 +96,9 @@ public final class Ids {
 
     /** Returns the index of an id, or -1. */
     public int indexOf(long id) {
+        if (ascending) {
+            return Math.max(-1, Arrays.binarySearch(ids, id));
+        }
         for (int i = 0; i < ids.length; i++) {
             if (ids[i] == id) {
                 return i;

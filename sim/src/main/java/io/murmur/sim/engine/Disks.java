@@ -108,7 +108,7 @@ final class Disks {
             }
 
             private boolean works() {
-                return !full.containsKey(shard.current());
+                return full.isEmpty() || !full.containsKey(shard.current());
             }
         };
     }

@@ -25,6 +25,7 @@ final class Lockstep implements Timing {
     private final long startNanos;
     private final long intervalNanos;
     private NetworkConditions conditions;
+    private boolean clear;
     private Shard[] shards = new Shard[0];
     private @Nullable WorkerPool workers;
     private long round;
@@ -36,7 +37,7 @@ final class Lockstep implements Timing {
     Lockstep(long startNanos, long intervalNanos, NetworkConditions conditions) {
         this.startNanos = startNanos;
         this.intervalNanos = intervalNanos;
-        this.conditions = conditions;
+        conditions(conditions);
     }
 
     /**
@@ -57,6 +58,7 @@ final class Lockstep implements Timing {
     @Override
     public void conditions(NetworkConditions next) {
         conditions = next;
+        clear = next.clear();
     }
 
     /** Returns the time. Between two rounds it is that of the last one. */
@@ -147,8 +149,12 @@ final class Lockstep implements Timing {
         Agenda agenda = shard.worker().agenda;
         agenda.sort(due, shard.count());
         shard.timers().recycle(due);
-        for (int i = 0; i < agenda.size(); i++) {
-            shard.fire(agenda.agent(i), agenda.token(i), now);
+        for (int from = 0; from < shard.count(); from += Prefetcher.BATCH) {
+            int to = Math.min(shard.count(), from + Prefetcher.BATCH);
+            shard.worker().prefetcher.due(shard, agenda, from, to);
+            for (int i = agenda.first(from); i < agenda.first(to); i++) {
+                shard.fire(agenda.agent(i), agenda.token(i), now);
+            }
         }
     }
 
@@ -157,17 +163,21 @@ final class Lockstep implements Timing {
             return;
         }
         ShardInbox inbox = shard.worker().inbox;
-        long now = nowNanos();
-        for (int place = 0; place < shard.count(); place++) {
-            int end = inbox.first(place + 1);
-            if (inbox.first(place) < end) {
-                inbox.sortByTime(place);
-                for (int i = inbox.first(place); i < end; i++) {
-                    shard.deliver(place, i, now);
-                }
-            }
+        for (int from = 0; from < shard.count(); from += Prefetcher.BATCH) {
+            deliver(shard, inbox, from, Math.min(shard.count(), from + Prefetcher.BATCH));
         }
         inbox.release(shard.worker().shelf);
+    }
+
+    private void deliver(Shard shard, ShardInbox inbox, int from, int to) {
+        long now = nowNanos();
+        shard.worker().prefetcher.receivers(shard, inbox, from, to);
+        for (int place = from; place < to; place++) {
+            inbox.sortByTime(place);
+            for (int i = inbox.first(place); i < inbox.first(place + 1); i++) {
+                shard.deliver(place, i, now);
+            }
+        }
     }
 
     @Override
@@ -178,7 +188,7 @@ final class Lockstep implements Timing {
 
     @Override
     public void send(Shard from, int receiver, DatagramWriter datagram) {
-        if (conditions.clear()) {
+        if (clear) {
             post(from, receiver, datagram, false);
             return;
         }

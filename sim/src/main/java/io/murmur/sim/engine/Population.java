@@ -6,8 +6,7 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.sim.chance.Mix;
 import io.murmur.sim.network.Regions;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 
 /**
  * The identities of all agents. The seed spreads their ids over all 64 bits, their addresses are made of their indices,
@@ -46,11 +45,12 @@ public final class Population {
 
     /** Returns the roster of the agents from one index to before another. */
     Roster roster(int from, int to) {
-        List<Member> members = new ArrayList<>(to - from);
-        for (int i = from; i < to; i++) {
-            members.add(member(i, 0));
-        }
-        return Roster.of(members);
+        // numbers sort many times faster than members, and leave the roster next to nothing to sort
+        long[] order = new long[to - from];
+        Arrays.setAll(order, i -> ((id(from + i) ^ Long.MIN_VALUE) & -1L << Integer.SIZE) | (from + i));
+        Arrays.sort(order);
+        return Roster.of(
+                Arrays.stream(order).mapToObj(each -> member((int) each, 0)).toList());
     }
 
     /** Returns the address of the agent with an index. It is an IPv4 address, since most are. */

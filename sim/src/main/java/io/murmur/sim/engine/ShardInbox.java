@@ -7,6 +7,8 @@ import java.util.Arrays;
  * sequence. This is a counting sort by receiver in scratch space of one thread.
  */
 final class ShardInbox {
+    private static final int LINE_BYTES = 64;
+
     private final ChunkPool pool;
     private int[] chunks = new int[64];
     private int chunkCount;
@@ -15,6 +17,13 @@ final class ShardInbox {
     private long[] sorted = new long[1_024];
     private int[] starts = new int[64];
     private int size;
+    /** Whether the records came in the order of time and sender. Those of one wave do. */
+    private boolean ordered = true;
+
+    private long lastOrder;
+
+    @SuppressWarnings("UnusedVariable") // the compiler would drop reads whose results go nowhere
+    private int kept;
 
     ShardInbox(ChunkPool pool) {
         this.pool = pool;
@@ -22,21 +31,24 @@ final class ShardInbox {
 
     /** Takes in a stream's records, and takes over its chunks. */
     void gather(Stream stream) {
-        stream.end();
+
         for (int i = 0; i < stream.chunks(); i++) {
             if (chunkCount == chunks.length) {
                 chunks = Arrays.copyOf(chunks, 2 * chunkCount);
             }
             chunks[chunkCount] = stream.chunk(i);
-            scan(chunks[chunkCount++]);
+            scan(chunks[chunkCount++], stream.bytes(i));
         }
         stream.clear();
     }
 
-    private void scan(int chunk) {
+    private void scan(int chunk, int bytes) {
         byte[] slab = pool.slab(chunk);
         int at = ChunkPool.begin(chunk);
-        int end = at + ChunkPool.CHUNK_BYTES;
+        int end = at + bytes;
+        for (int line = at; line < end; line += LINE_BYTES) {
+            kept += slab[line]; // only a record tells where the next one is, so each would be waited for in turn
+        }
         while (at + Stream.HEADER_BYTES <= end) {
             int receiver = Stream.i32(slab, at);
             if (receiver == Stream.END) {
@@ -46,6 +58,9 @@ final class ShardInbox {
                 receivers = Arrays.copyOf(receivers, 2 * size);
                 places = Arrays.copyOf(places, 2 * size);
             }
+            long order = (long) Stream.i32(slab, at + Stream.TIME_AT) << 32 | Stream.i32(slab, at + Stream.SENDER_AT);
+            ordered &= order >= lastOrder;
+            lastOrder = order;
             receivers[size] = receiver;
             places[size++] = (long) chunk << 32 | at;
             at += Stream.HEADER_BYTES + Stream.u16(slab, at + Stream.LENGTH_AT);
@@ -109,8 +124,21 @@ final class ShardInbox {
         return (int) sorted[index];
     }
 
+    /** Reads the beginning of some records, so that the processor fetches them. The result means nothing. */
+    int prefetch(int from, int to) {
+        int sum = 0;
+        for (int i = from; i < to; i++) {
+            byte[] slab = slab(i);
+            sum += slab[at(i)] + slab[Math.min(slab.length - 1, at(i) + LINE_BYTES)];
+        }
+        return sum;
+    }
+
     /** Orders the records of one receiver by time, then by sender. Records of one sender keep their order. */
     void sortByTime(int receiver) {
+        if (ordered) {
+            return;
+        }
         int from = starts[receiver];
         for (int i = from + 1; i < starts[receiver + 1]; i++) {
             long moving = sorted[i];
@@ -144,5 +172,7 @@ final class ShardInbox {
         }
         chunkCount = 0;
         size = 0;
+        ordered = true;
+        lastOrder = 0;
     }
 }

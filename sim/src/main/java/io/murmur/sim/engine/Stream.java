@@ -33,6 +33,9 @@ final class Stream {
     private final ChunkPool pool;
     private int[] chunks = new int[2];
     private int count;
+    /** The last of the chunks. */
+    private int chunk;
+
     private int position = ChunkPool.CHUNK_BYTES;
 
     Stream(ChunkPool pool) {
@@ -44,7 +47,7 @@ final class Stream {
         this(pool);
         chunks = new int[mail.chunks().size()];
         for (byte[] content : mail.chunks()) {
-            int chunk = shelf.take();
+            chunk = shelf.take();
             System.arraycopy(content, 0, pool.slab(chunk), ChunkPool.begin(chunk), content.length);
             chunks[count++] = chunk;
         }
@@ -66,7 +69,7 @@ final class Stream {
         if (position + HEADER_BYTES + length > ChunkPool.CHUNK_BYTES) {
             grow(shelf);
         }
-        int chunk = chunks[count - 1];
+
         byte[] slab = pool.slab(chunk);
         int at = ChunkPool.begin(chunk) + position;
         INTS.set(slab, at, receiver);
@@ -82,14 +85,15 @@ final class Stream {
         if (count == chunks.length) {
             chunks = Arrays.copyOf(chunks, 2 * count);
         }
-        chunks[count++] = shelf.take();
+        chunk = shelf.take();
+        chunks[count++] = chunk;
         position = 0;
     }
 
-    /** Marks the end of the last chunk. This must be done before reading. */
-    void end() {
+    /** Marks the end of the last chunk, for the time when another one follows it. */
+    private void end() {
         if (position + SENDER_AT <= ChunkPool.CHUNK_BYTES) {
-            int chunk = chunks[count - 1];
+
             INTS.set(pool.slab(chunk), ChunkPool.begin(chunk) + position, END);
         }
     }
@@ -100,6 +104,11 @@ final class Stream {
 
     int chunks() {
         return count;
+    }
+
+    /** Returns how many bytes of a chunk may hold records. */
+    int bytes(int index) {
+        return index == count - 1 ? position : ChunkPool.CHUNK_BYTES;
     }
 
     int chunk(int index) {

@@ -6,6 +6,7 @@ final class Worker {
     final ChunkPool.Shelf shelf;
     final ShardInbox inbox;
     final Agenda agenda = new Agenda();
+    final Prefetcher prefetcher = new Prefetcher();
 
     Worker(ChunkPool pool) {
         this.pool = pool;

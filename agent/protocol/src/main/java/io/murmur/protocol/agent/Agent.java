@@ -128,7 +128,7 @@ public final class Agent {
             }
             handler.handle(datagram, from);
             boolean claimed = settle();
-            boolean wrote = writes.endKeys();
+            boolean wrote = endKeys();
             if (claimed || wrote || datagram.news()) {
                 followUp();
             }
@@ -213,8 +213,13 @@ public final class Agent {
                 settle();
             }
         }
-        writes.endKeys();
+        endKeys();
         followUp();
+    }
+
+    /** Ends the keys that are due. Returns whether the agent wrote for that. */
+    private boolean endKeys() {
+        return gossip.merger().ending() != null && writes.endKeys();
     }
 
     /** Does what an input left to do: it tells what is new, and asks for what is missing. */
@@ -376,6 +381,19 @@ public final class Agent {
         } else {
             local.schedule(settings.leaveNanos(), Timer.token(Timer.LEAVE, attempt + 1));
         }
+    }
+
+    /**
+     * Reads a field of each part that most inputs need, and returns a number without meaning. A host of many agents calls it for
+     * the next few in a row, so that the processor fetches them from memory together. Java has no instruction for that.
+     */
+    public int prefetch() {
+        return local.prefetch() + gossip.prefetch() + membership.prefetch();
+    }
+
+    /** Returns the bits with which this agent will draw a member after so many other draws, for a host that prefetches it. */
+    public long nextDraw(int after) {
+        return local.random().peek(after);
     }
 
     // --- what it holds ---------------------------------------------------------------------------------------------

@@ -9,7 +9,6 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
-import java.util.List;
 
 /** Handles datagrams. It hands each message to the part of the agent that it belongs to, and sends the answers. */
 final class DatagramHandler {
@@ -42,12 +41,12 @@ final class DatagramHandler {
             gossip.merger().take(datagram, reply.reach());
         }
         Message.Digest digest = null;
-        List<Message> messages = datagram.messages();
-        for (int i = 0; i < messages.size(); i++) {
-            if (messages.get(i) instanceof Message.Digest opened) {
+        for (int i = 0; i < datagram.size(); i++) {
+            Message message = datagram.message(i);
+            if (message instanceof Message.Digest opened) {
                 digest = opened;
             } else {
-                handle(messages.get(i), datagram, reply);
+                handle(message, datagram, reply);
             }
         }
         if (digest != null) {

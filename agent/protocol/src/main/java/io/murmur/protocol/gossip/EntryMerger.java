@@ -62,8 +62,9 @@ public final class EntryMerger {
     public void take(DatagramReader datagram, Scope reach) {
         List<Message.Push> fresh = List.of();
         long watermark = watermarks.meet(datagram, reach);
-        for (Message message : datagram.messages()) {
-            if (message instanceof Message.Push push && admit(push, fresh, watermark, datagram.sender(), reach)) {
+        for (int i = 0; i < datagram.size(); i++) {
+            if (datagram.message(i) instanceof Message.Push push
+                    && admit(push, fresh, watermark, datagram.sender(), reach)) {
                 fresh = with(fresh, push);
             }
         }

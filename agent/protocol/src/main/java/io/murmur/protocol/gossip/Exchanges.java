@@ -42,6 +42,10 @@ final class Exchanges {
         return next++;
     }
 
+    int prefetch() {
+        return asked.length;
+    }
+
     /** Returns how many exchanges the round opened. */
     int opened() {
         return next - first;

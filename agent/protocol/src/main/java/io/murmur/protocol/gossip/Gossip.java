@@ -119,6 +119,16 @@ public final class Gossip {
         return merger;
     }
 
+    /** Reads a field of each part that an exchange needs, so that the processor fetches it. The result means nothing. */
+    public int prefetch() {
+        return exchanges.prefetch()
+                + rumours.size()
+                + watermarks.prefetch()
+                + (merger.ending() == null ? 0 : 1)
+                + (int) contacts.roundTripNanos()
+                + (timer.backedOff() ? 1 : 0);
+    }
+
     /** Starts the rounds. */
     public void start() {
         merger.restored();

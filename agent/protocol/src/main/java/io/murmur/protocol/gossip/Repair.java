@@ -231,6 +231,9 @@ public final class Repair {
 
     /** Asks again for fragments that did not come. Called once a round. */
     void refresh() {
+        if (wants != null && wants.areOver(local.nowNanos())) {
+            wants = null;
+        }
         if (fragments != null) {
             fragments.refresh(local, settings.intervalNanos());
         }

@@ -52,6 +52,12 @@ final class Wants {
         return true;
     }
 
+    /** Returns whether the time of all questions is over. */
+    boolean areOver(long nowNanos) {
+        expire(nowNanos);
+        return head == null;
+    }
+
     /** Forgets questions whose time is over, and the oldest beyond the bound. */
     void expire(long nowNanos) {
         while (head != null && (head.untilNanos <= nowNanos || size > MAX)) {

@@ -57,6 +57,10 @@ final class Watermarks implements EndingKeys.Completeness {
         agreedNanos = local.nowNanos();
     }
 
+    int prefetch() {
+        return (int) agreedNanos;
+    }
+
     /**
      * Returns the watermark up to which old entries of a peer are refused. It is none if no honest clock would have set
      * it. A higher watermark of this agent's group is remembered. One of another group counts as no higher than this

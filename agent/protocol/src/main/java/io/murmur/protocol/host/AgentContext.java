@@ -291,6 +291,11 @@ public final class AgentContext {
 
     // --- the host --------------------------------------------------------------------------------------------------
 
+    /** Reads a field of each part, so that the processor fetches it. The result means nothing. */
+    public int prefetch() {
+        return (int) id + limiter.prefetch() + (contexts == null ? 0 : 1);
+    }
+
     public Toolkit tools() {
         return tools;
     }

@@ -5,6 +5,8 @@ package io.murmur.protocol.host;
  * which matters for a million simulated agents. Not for secrets.
  */
 public final class SeededRandom {
+    private static final long GAMMA = 0x9E3779B97F4A7C15L;
+
     private long state;
 
     public SeededRandom(long seed) {
@@ -12,8 +14,14 @@ public final class SeededRandom {
     }
 
     public long nextLong() {
-        state += 0x9E3779B97F4A7C15L;
-        long z = state;
+        long next = peek(0);
+        state += GAMMA;
+        return next;
+    }
+
+    /** Returns what {@link #nextLong} will return after so many other calls, and changes nothing. */
+    public long peek(int after) {
+        long z = state + (after + 1L) * GAMMA;
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
         z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
         return z ^ (z >>> 31);

@@ -123,6 +123,10 @@ public final class SendLimiter {
         return allowance.intervalNanos() - Math.floorMod(local.nowNanos(), allowance.intervalNanos());
     }
 
+    int prefetch() {
+        return sent;
+    }
+
     /** Begins the interval of the current input, if it has not begun yet. */
     private void begin() {
         long nowNanos = local.nowNanos();

@@ -2,9 +2,11 @@ package io.murmur.protocol.membership;
 
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.wire.DatagramWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the claims about members that are still to be told. Each is told a bounded number of times, on any datagram
@@ -16,6 +18,8 @@ final class Claims {
     private final AgentContext local;
     private List<Claim> claims = List.of();
     private int cursor;
+    /** The roster that has the members of all claims, or null if that is not known. */
+    private @Nullable Roster checked;
 
     private static final class Claim {
         final Member member;
@@ -38,6 +42,7 @@ final class Claims {
         }
         claims.removeIf(claim -> claim.member.id() == member.id());
         claims.add(new Claim(member, source));
+        checked = null;
     }
 
     /** Tells a claim once more, unless another one about that member is being told. */
@@ -53,6 +58,7 @@ final class Claims {
     void clear() {
         claims = List.of();
         cursor = 0;
+        checked = null;
     }
 
     boolean isEmpty() {
@@ -61,8 +67,8 @@ final class Claims {
 
     /** Returns whether there is a claim that was never told. */
     boolean fresh() {
-        for (Claim claim : claims) {
-            if (claim.told == 0) {
+        for (int i = claims.size() - 1; i >= 0; i--) {
+            if (claims.get(i).told == 0) {
                 return true;
             }
         }
@@ -85,8 +91,10 @@ final class Claims {
     }
 
     /** Drops claims about members that are not in the roster. They are of another group by now. */
+    @SuppressWarnings("ReferenceEquality") // a roster never changes
     private void forget() {
-        if (!claims.isEmpty()) {
+        if (!claims.isEmpty() && checked != local.roster()) {
+            checked = local.roster();
             claims.removeIf(claim -> local.roster().find(claim.member.id()) == null);
         }
     }
@@ -96,6 +104,7 @@ final class Claims {
         claims.removeIf(claim -> claim.told >= tellings);
         if (claims.isEmpty()) {
             claims = List.of();
+            checked = null;
         }
     }
 }

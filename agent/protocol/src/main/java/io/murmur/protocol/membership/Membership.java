@@ -27,7 +27,7 @@ public final class Membership implements Piggyback {
     private final AgentContext local;
     private final MembershipSettings settings;
     private final Claims claims;
-    private final Awareness awareness;
+
     private final Prober prober;
     private final SwarmDiscovery discovery;
     private final Extension extension;
@@ -45,9 +45,9 @@ public final class Membership implements Piggyback {
         this.local = local;
         this.settings = settings;
         this.claims = new Claims(local);
-        this.awareness = new Awareness(local, settings.awarenessMax());
+
         this.discovery = new SwarmDiscovery(local, settings, extension);
-        this.prober = new Prober(local, settings, awareness, claims, discovery);
+        this.prober = new Prober(local, settings, claims, discovery);
         this.extension = extension;
     }
 
@@ -58,6 +58,11 @@ public final class Membership implements Piggyback {
         discovery.start();
     }
 
+    /** Reads a field of each part that most inputs need, so that the processor fetches it. The result means nothing. */
+    public int prefetch() {
+        return prober.count() + (claims.isEmpty() ? 0 : 1);
+    }
+
     public SwarmDiscovery discovery() {
         return discovery;
     }
@@ -66,8 +71,8 @@ public final class Membership implements Piggyback {
 
     /** Takes the claims that a datagram carries. */
     public void take(DatagramReader datagram) {
-        for (Message message : datagram.messages()) {
-            switch (message) {
+        for (int i = 0; i < datagram.size(); i++) {
+            switch (datagram.message(i)) {
                 case Message.Update update -> hear(update.member(), update.source(), true);
                 case Message.Known known -> hear(known.member(), datagram.sender(), false);
                 default -> {}
@@ -120,10 +125,9 @@ public final class Membership implements Piggyback {
      * dead member counts as one that left, so that no agent waits for it.
      */
     private boolean replaces(Member claimed) {
-        Member self = local.self();
         return claimed.status() == Status.DEAD
-                && claimed.address().equals(self.address())
-                && claimed.name().equals(self.name());
+                && claimed.address().equals(local.self().address())
+                && claimed.name().equals(local.self().name());
     }
 
     /**
@@ -158,7 +162,7 @@ public final class Membership implements Piggyback {
         if (self.status() != Status.LEFT && (later || contrary)) {
             outdo(claimed.incarnation());
             if (claimed.status() == Status.SUSPECT || claimed.status() == Status.DEAD) {
-                awareness.change(1);
+                prober.changeAwareness(1);
             }
         }
     }

@@ -28,7 +28,7 @@ public final class Prober {
 
     private final AgentContext local;
     private final MembershipSettings settings;
-    private final Awareness awareness;
+
     private final Claims claims;
     private final SwarmDiscovery discovery;
 
@@ -38,16 +38,14 @@ public final class Prober {
     private int place;
     private int stride = 1;
     private int remaining;
+    /** How much this agent doubts its own health (Lifeguard section IV-A). A slow agent then accuses fewer healthy members. */
+    private int awareness;
 
-    Prober(
-            AgentContext local,
-            MembershipSettings settings,
-            Awareness awareness,
-            Claims claims,
-            SwarmDiscovery discovery) {
+    Prober(AgentContext local, MembershipSettings settings, Claims claims, SwarmDiscovery discovery) {
+
         this.local = local;
         this.settings = settings;
-        this.awareness = awareness;
+
         this.claims = claims;
         this.discovery = discovery;
     }
@@ -66,7 +64,21 @@ public final class Prober {
         if (target != null) {
             begin(target, null, 0);
         }
-        plan(local.random().jittered(awareness.scaled(settings.probeIntervalNanos())));
+        plan(local.random().jittered(scaled(settings.probeIntervalNanos())));
+    }
+
+    /** Raises or lowers the doubt in this agent's own health, within its bounds. */
+    void changeAwareness(int by) {
+        int next = Math.clamp((long) awareness + by, 0, settings.awarenessMax());
+        if (next != awareness) {
+            awareness = next;
+            local.observe(new Event.AwarenessChanged(next));
+        }
+    }
+
+    /** Returns a time, stretched by that doubt. */
+    private long scaled(long nanos) {
+        return nanos * (awareness + 1);
     }
 
     private void plan(long delayNanos) {
@@ -160,7 +172,7 @@ public final class Prober {
     }
 
     private void awaitAnswer(Probe probe) {
-        long timeout = awareness.scaled(settings.probeTimeoutNanos());
+        long timeout = scaled(settings.probeTimeoutNanos());
         // a relay must answer before its requester gives up
         long patience = probe.requester == null ? timeout : timeout * 4 / 5;
         local.schedule(patience, Timer.token(Timer.PROBE_TIMEOUT, probe.sequence));
@@ -228,7 +240,7 @@ public final class Prober {
         local.observe(
                 new Event.ProbeEnded(probe.target.id(), ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
         // relays that answered prove this agent's own link; without one the fault may be here
-        awareness.change(probe.relays > 0 ? probe.relays - probe.nacks : 1);
+        changeAwareness(probe.relays > 0 ? probe.relays - probe.nacks : 1);
     }
 
     /** Takes the answer of a target, or of a relay for it. */
@@ -242,7 +254,7 @@ public final class Prober {
             local.sendUrgent(probe.requester, new Message.Ack(probe.requesterSequence));
             return;
         }
-        awareness.change(-1);
+        changeAwareness(-1);
         ProbeOutcome outcome = sender == probe.target.id() ? ProbeOutcome.DIRECT : ProbeOutcome.INDIRECT;
         local.observe(new Event.ProbeEnded(probe.target.id(), outcome, local.nowNanos() - probe.startNanos));
     }
@@ -277,7 +289,8 @@ public final class Prober {
         }
     }
 
-    private int count() {
+    /** Returns the number of open probes. */
+    int count() {
         int count = 0;
         for (Probe probe = open; probe != null; probe = probe.next) {
             count++;

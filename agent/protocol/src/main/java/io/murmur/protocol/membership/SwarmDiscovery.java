@@ -29,8 +29,6 @@ public final class SwarmDiscovery {
     private final MembershipSettings settings;
     private final Extension extension;
     /** Whether all agents are in one group, so that every seed should be a member. */
-    private final boolean flat;
-
     private List<Address> seeds = List.of();
     /** Null until a member dies or leaves. */
     private @Nullable Departed departed;
@@ -42,16 +40,16 @@ public final class SwarmDiscovery {
         this.local = local;
         this.settings = settings;
         this.extension = extension;
-        this.flat = !extension.formsGroups();
     }
 
     /** Takes the addresses of the seeds. A host that resolves names may call this at any time. */
     public void seeds(List<Address> addresses) {
-        Address own = local.self().address();
-        seeds = addresses.stream()
-                .filter(address -> !address.equals(own))
-                .distinct()
-                .toList();
+        seeds = addresses.isEmpty()
+                ? List.of()
+                : addresses.stream()
+                        .filter(address -> !address.equals(local.self().address()))
+                        .distinct()
+                        .toList();
     }
 
     void start() {
@@ -73,7 +71,7 @@ public final class SwarmDiscovery {
             return;
         }
         int first = local.random().nextInt(seeds.size());
-        for (int i = 0; i < Math.min(flat ? SEEDS_ASKED : 1, seeds.size()); i++) {
+        for (int i = 0; i < Math.min(extension.formsGroups() ? 1 : SEEDS_ASKED, seeds.size()); i++) {
             Address seed = seeds.get((first + i) % seeds.size());
             if (!extension.asksSeed(seed)) {
                 ask(seed);
@@ -140,7 +138,7 @@ public final class SwarmDiscovery {
                 ask(dead.remove(local.random().nextInt(dead.size())).member().address());
             }
         }
-        if (flat && !seeds.isEmpty()) {
+        if (!extension.formsGroups() && !seeds.isEmpty()) {
             Address seed = seeds.get(local.random().nextInt(seeds.size()));
             boolean missing = !local.roster()
                     .any(member -> member.status().live() && member.address().equals(seed));

@@ -194,7 +194,7 @@ public final class Roster {
         if (size() == 0) {
             return of(List.of(member));
         }
-        int block = Math.max(0, blockOf(member.id()));
+        int block = blockOf(member.id());
         int index = indexIn(block, member.id());
         if (index < 0) {
             return insert(block, -index - 1, member);
@@ -278,16 +278,19 @@ public final class Roster {
         return new Roster(copy, ids(copy, blocks, ids), totals.plus(member));
     }
 
-    /** Returns the last block whose first id is not above {@code id}, or -1. */
+    /** Returns the last block whose first id is not above {@code id}, or the first block. Returns -1 if there is none. */
     private int blockOf(long id) {
-        int low = 0;
+        int low = 1;
         int high = blocks.length - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            if (Long.compareUnsigned(idAt(middle, 0), id) <= 0) {
-                low = middle + 1;
+        int at = (int) Math.unsignedMultiplyHigh(id, blocks.length);
+        for (int step = 1; low <= high; step *= 2) {
+            at = within(at, low, high);
+            if (Long.compareUnsigned(ids[at][0], id) <= 0) {
+                low = at + 1;
+                at += step;
             } else {
-                high = middle - 1;
+                high = at - 1;
+                at -= step;
             }
         }
         return high;
@@ -296,20 +299,36 @@ public final class Roster {
     /** Returns the index of {@code id} in a block, or -(insertion point) - 1. */
     private int indexIn(int block, long id) {
         int low = 0;
-        int high = blocks[block].length - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            int order = Long.compareUnsigned(idAt(block, middle), id);
+        int high = (ids.length == 0 ? blocks[block].length : ids[block].length) - 1;
+        int at = expectedIndex(block, id);
+        for (int step = 1; low <= high; step *= 2) {
+            at = within(at, low, high);
+            int order = Long.compareUnsigned(idAt(block, at), id);
             if (order == 0) {
-                return middle;
+                return at;
             }
             if (order < 0) {
-                low = middle + 1;
+                low = at + 1;
+                at += step;
             } else {
-                high = middle - 1;
+                high = at - 1;
+                at -= step;
             }
         }
         return -low - 1;
+    }
+
+    /**
+     * Returns where a search begins. Ids are hashes, so they are spread evenly, and this is seldom far off. The search goes on in
+     * steps that double, so other ids cost at most twice a bisection.
+     */
+    private int expectedIndex(int block, long id) {
+        return (int) Math.unsignedMultiplyHigh(ids.length == 0 ? id : id - ids[block][0], size());
+    }
+
+    /** Returns an index if it is within the bounds, and else their middle. */
+    private static int within(int index, int low, int high) {
+        return index >= low && index <= high ? index : (low + high) >>> 1;
     }
 
     /**

@@ -38,7 +38,7 @@ public final class DatagramReader {
         news = false;
         in.begin(from, offset + DatagramLayout.HEADER_BYTES, offset + length, header(length));
         while (in.flaw() == null && in.left() > 0) {
-            Message message = message(in.u8());
+            Message message = next(in.u8());
             if (message != null) {
                 messages.add(message);
             }
@@ -110,7 +110,17 @@ public final class DatagramReader {
         return view;
     }
 
-    private @Nullable Message message(int kind) {
+    /** Returns the number of messages. */
+    public int size() {
+        return messages.size();
+    }
+
+    /** Returns one of {@link #messages}, at less cost. */
+    public Message message(int index) {
+        return messages.get(index);
+    }
+
+    private @Nullable Message next(int kind) {
         return switch (kind) {
             case DatagramLayout.DIGEST -> in.need(4) ? new Message.Digest(in.i32()) : null;
             case DatagramLayout.SAME -> in.need(4) ? new Message.Same(in.i32()) : null;

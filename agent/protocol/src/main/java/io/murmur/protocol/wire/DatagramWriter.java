@@ -6,7 +6,6 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Sums;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -288,8 +287,8 @@ public final class DatagramWriter extends FieldWriter {
     }
 
     private boolean member(int kind, Member member, long source) {
-        byte[] name = member.name().getBytes(StandardCharsets.UTF_8);
-        byte[] zone = member.zone().label().getBytes(StandardCharsets.UTF_8);
+        byte[] name = utf8(member.name());
+        byte[] zone = utf8(member.zone().label());
         if (!begin(kind, 8 + Address.BYTES + 8 + 1 + 8 + 1 + name.length + 1 + zone.length)) {
             return false;
         }

@@ -2,10 +2,13 @@ package io.murmur.protocol.wire;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
+import java.nio.charset.StandardCharsets;
 
 /** Writes fields one after another into a buffer. The caller makes sure that they fit. {@link Cursor} reads them. */
 abstract class FieldWriter {
-    byte[] bytes = new byte[0];
+    private static final byte[] NOTHING = {};
+
+    byte[] bytes = NOTHING;
     int position;
 
     final void u8(int value) {
@@ -36,6 +39,10 @@ abstract class FieldWriter {
     final void hash(Hash hash) {
         hash.write(bytes, position);
         position += Hash.BYTES;
+    }
+
+    static byte[] utf8(String text) {
+        return text.isEmpty() ? NOTHING : text.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Writes a text of at most 255 bytes, with its length before it. */

@@ -58,6 +58,28 @@ class RosterProperties {
         assertModels(model, roster);
     }
 
+    /** A search guesses where an id is. A member may choose its id, so the guess may be as wrong as can be. */
+    @Property(tries = 60)
+    void findsIdsThatAreNotSpreadEvenly(@ForAll Random random) {
+        long near = random.nextLong() << 1;
+        int shift = 1 + random.nextInt(52);
+        List<Member> members = random.longs(1 + random.nextInt(1_500))
+                .map(bits -> near + (bits >>> shift << 1))
+                .distinct()
+                .mapToObj(id -> Claims.member(id, 0, Status.ALIVE))
+                .toList();
+        Roster roster = Roster.empty();
+        for (Member member : members) {
+            roster = roster.with(member);
+        }
+
+        for (Member member : members) {
+            assertEquals(member, roster.find(member.id()));
+            assertEquals(-1, roster.placeOf(member.id() - 1));
+            assertEquals(-1, roster.placeOf(member.id() + 1));
+        }
+    }
+
     private static void assertModels(SortedMap<Long, Member> model, Roster roster) {
         List<Member> all = new ArrayList<>();
         roster.forEach(all::add);
