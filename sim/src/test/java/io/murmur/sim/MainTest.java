@@ -1,6 +1,7 @@
 package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,6 +40,23 @@ class MainTest {
         assertEquals(0, run("--version"), out::toString);
         assertEquals("murmur " + Build.VERSION, out.toString().strip());
         assertTrue(Build.VERSION.matches("\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?"), Build.VERSION);
+    }
+
+    @Test
+    void aRunWithoutWritesSaysNothingOfTheirSpread(@TempDir Path folder) throws IOException {
+        String file = Files.writeString(folder.resolve("idle.yaml"), "{agents: 10, workload: {perRound: 0}}")
+                .toString();
+
+        assertEquals(0, run("--scenario", file), out::toString);
+        assertEquals(0, run("--scenario", file, "--runs", "2"), out::toString);
+
+        assertFalse(out.toString().matches("(?s).*(never|reached all).*"), out::toString);
+    }
+
+    @Test
+    void aSmallLossIsNotShownAsNone() {
+        assertEquals(0, run("--agents", "10", "--loss", "0.004"), out::toString);
+        assertTrue(out.toString().contains("loss 0.4 %"), out::toString);
     }
 
     @Test

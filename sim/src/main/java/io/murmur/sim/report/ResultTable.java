@@ -35,17 +35,16 @@ public final class ResultTable {
     public void print(Result result) {
         heading(result, "seed " + result.options().seed());
         new AftermathTable(out).summary(result.aftermath());
-        row("rounds until half of them hold it", rounds(result.rounds().p50()), "");
-        row("rounds until 99 % hold it", rounds(result.rounds().p99()), "");
-        row("rounds until 99.99 % hold it", rounds(result.rounds().p9999()), "");
-        row("rounds until all hold it", rounds(result.rounds().p100()), theory(result));
-        if (result.updates().count() > 1) {
-            print(result.updates());
+        boolean wrote = wrote(result);
+        if (wrote) {
+            spread(result);
         }
         row("datagrams sent by an agent", number(result.datagramsPerAgent()), "");
-        row("entries received by an agent", number(result.payloadsPerAgent()), "1 for each update is the least");
+        if (wrote) {
+            row("entries received by an agent", number(result.payloadsPerAgent()), "1 for each update is the least");
+        }
         if (result.costs() != null) {
-            print(result.costs());
+            print(result.costs(), wrote);
         }
         if (result.growth() != null) {
             print("rounds until all groups are led", result.growth().groups());
@@ -70,20 +69,35 @@ public final class ResultTable {
         out.flush();
     }
 
+    /** Without a write there is nothing to hold, and "never" would read as a failure. */
+    private static boolean wrote(Result result) {
+        return result.aftermath().written() > 0;
+    }
+
+    private void spread(Result result) {
+        row("rounds until half of them hold it", rounds(result.rounds().p50()), "");
+        row("rounds until 99 % hold it", rounds(result.rounds().p99()), "");
+        row("rounds until 99.99 % hold it", rounds(result.rounds().p9999()), "");
+        row("rounds until all hold it", rounds(result.rounds().p100()), theory(result));
+        if (result.updates().count() > 1) {
+            print(result.updates());
+        }
+    }
+
     private void heading(Result result, String seeds) {
         line(String.format(
                 Locale.ROOT,
-                "%s: %,d agents%s, %s, %s, loss %.0f %%, %s, %d threads",
+                "%s: %s%s, %s, %s, loss %s, %s, %s",
                 result.scenario(),
-                result.agents(),
+                counted(result.agents(), "agent"),
                 result.places() > result.agents()
                         ? String.format(Locale.ROOT, " at first, up to %,d later", result.places())
                         : "",
                 swarm(result),
                 result.timing().name().toLowerCase(Locale.ROOT),
-                100 * result.loss(),
+                Percent.of(result.loss()),
                 seeds,
-                result.options().threads()));
+                counted(result.options().threads(), "thread")));
         out.println();
     }
 
@@ -95,12 +109,14 @@ public final class ResultTable {
         row("rounds, worst", rounds(updates.max()), "");
     }
 
-    private void print(Costs costs) {
-        boolean fellQuiet = costs.roundsUntilQuiet() >= 0;
-        String quiet = fellQuiet ? "no agent offers or resends it any more" : "the run ended before";
-        row("rounds until quiet", rounds(costs.roundsUntilQuiet()), quiet);
-        row("datagrams of an agent until then", number(costs.datagramsPerAgentUntilQuiet()), "");
-        row("entries received until then", number(costs.payloadsPerAgentUntilQuiet()), "");
+    private void print(Costs costs, boolean wrote) {
+        if (wrote) {
+            boolean fellQuiet = costs.roundsUntilQuiet() >= 0;
+            String quiet = fellQuiet ? "no agent offers or resends it any more" : "the run ended before";
+            row("rounds until quiet", rounds(costs.roundsUntilQuiet()), quiet);
+            row("datagrams of an agent until then", number(costs.datagramsPerAgentUntilQuiet()), "");
+            row("entries received until then", number(costs.payloadsPerAgentUntilQuiet()), "");
+        }
         row("most datagrams in a round", Integer.toString(costs.datagramsMost()), "of any agent in any round");
         row("most of them with entries", Integer.toString(costs.payloadsMost()), "");
         row("datagrams withheld", Long.toString(costs.throttled()), "by agents that had sent all they may");
@@ -130,7 +146,7 @@ public final class ResultTable {
         Result first = results.getFirst();
         Distribution rounds = Distribution.ofRounds(results);
         heading(first, results.size() + " seeds from " + first.options().seed() + " on");
-        if (rounds == null || rounds.runs() < results.size()) {
+        if (results.stream().anyMatch(ResultTable::wrote) && (rounds == null || rounds.runs() < results.size())) {
             row("runs that reached all agents", whole(rounds == null ? 0 : rounds.runs()), "of " + results.size());
         }
         if (rounds != null) {
@@ -179,9 +195,10 @@ public final class ResultTable {
 
     /**
      * Returns what to expect. With latencies an update travels several hops in one round, and no theory says how many.
+     * Nor is there one for a swarm that grows.
      */
     private static String theory(Result result) {
-        if (result.timing() != TimingKind.LOCKSTEP) {
+        if (result.timing() != TimingKind.LOCKSTEP || result.places() > result.agents()) {
             return "";
         }
         if (result.costs() != null) {
@@ -203,6 +220,10 @@ public final class ResultTable {
 
     private static String rounds(long rounds) {
         return rounds < 0 ? "never" : Long.toString(rounds);
+    }
+
+    private static String counted(int count, String thing) {
+        return whole(count) + " " + thing + (count == 1 ? "" : "s");
     }
 
     private static String whole(double value) {
