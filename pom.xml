@@ -67,6 +67,8 @@
     <!-- What a test JVM gets: two cores and 24 GB are assumed, shared with other work. -->
     <test.forks>1</test.forks>
     <test.heap>3g</test.heap>
+    <!-- The JVM's compiler shares the cores with the tests, so it takes small pieces. -->
+    <test.compiler>-XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0</test.compiler>
     <test.groups/>
     <test.groups.excluded>campaign</test.groups.excluded>
     <!-- Whether tests check the pages that are made from the code, or write them. -->
@@ -414,10 +416,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
-      <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-      </plugin>
     </plugins>
 
     <pluginManagement>
@@ -552,7 +550,7 @@
             </includes>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.groups.excluded}</excludedGroups>
-            <argLine>@{argLine} -Xmx${test.heap} -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>@{argLine} -Xmx${test.heap} ${test.compiler} -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <murmur.live-check>${project.build.directory}/live-check</murmur.live-check>
@@ -574,7 +572,7 @@
             <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.groups.excluded}</excludedGroups>
-            <argLine>@{argLine} -Xmx${test.heap} -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>@{argLine} -Xmx${test.heap} ${test.compiler} -XX:+UseCompactObjectHeaders --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <murmur.live-check>${project.build.directory}/live-check</murmur.live-check>
@@ -657,6 +655,19 @@
       </properties>
     </profile>
 
+    <!-- `mvn -Pcoverage verify` reports which lines the tests ran. Counting them slows every simulation down. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- The long simulations: `mvn -Pcampaign` runs the tests tagged "campaign", and only those. -->
     <profile>
       <id>campaign</id>
@@ -664,7 +675,6 @@
         <test.groups>campaign</test.groups>
         <test.groups.excluded/>
         <test.heap>12g</test.heap>
-        <jacoco.skip>true</jacoco.skip>
       </properties>
     </profile>
 
@@ -674,7 +684,6 @@
       <properties>
         <skipTests>true</skipTests>
         <skipITs>true</skipITs>
-        <jacoco.skip>true</jacoco.skip>
       </properties>
       <dependencies>
         <dependency>
