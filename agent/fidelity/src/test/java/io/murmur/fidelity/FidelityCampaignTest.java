@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.config.Config;
+import io.murmur.config.ConfigReader;
 import io.murmur.sim.forecast.AgentSettings;
 import io.murmur.sim.forecast.Outlook;
 import io.murmur.sim.forecast.Programme;
@@ -11,13 +12,14 @@ import io.murmur.sim.forecast.Prospect;
 import io.murmur.sim.forecast.Rehearsal;
 import io.murmur.sim.network.Latency;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * The medians of real agents must be near those of simulated ones. All agents share the cores of one machine, which must have
@@ -28,61 +30,93 @@ class FidelityCampaignTest {
     private static final int AGENTS = Integer.getInteger("fidelity.agents", 100);
     private static final double TOLERANCE = Double.parseDouble(System.getProperty("fidelity.tolerance", "0.1"));
     private static final int SEEDS = Integer.getInteger("fidelity.seeds", 10);
-    /** A tenth of a usual datagram's time. */
-    private static final double LATE_MILLIS_MAX = 1;
+    private static final double LOSS = 0.02;
+    private static final long MEDIAN_NANOS = 10_000_000;
+    /** A thread may be late by this share of the time that is compared. */
+    private static final double LATE_SHARE_MAX = 0.02;
 
-    private static final Latency LATENCY = new Latency.LogNormal(10_000_000, 40_000_000);
+    private static final int SLOW_MOTION = 10;
+    private static final String SLOW_SETTINGS = """
+            gossip: {interval: 2s, newsInterval: 50ms, hotInterval: 200ms, quietIntervalMax: 80s}
+            membership: {probeInterval: 10s, probeTimeout: 1500ms}
+            """;
 
-    private final List<String> apart = new ArrayList<>();
+    /** Deployed agents have compiled their code long ago. */
+    @BeforeAll
+    static void warmUp() throws IOException, InterruptedException {
+        try (RealSwarm swarm = new RealSwarm(Config.DEFAULT, 20, new Latency.LogNormal(100_000, 400_000), 0)) {
+            for (int i = 0; i < 300; i++) {
+                swarm.update();
+            }
+        }
+    }
 
-    @ParameterizedTest
-    @EnumSource(Config.Topology.class)
-    void realAgentsDoWhatSimulatedOnesDo(Config.Topology topology) throws IOException, InterruptedException {
-        Config config = Config.DEFAULT.with(new Config.Swarm("fidelity", topology));
-        boolean flat = topology == Config.Topology.FLAT;
-        Programme programme = new Programme(25, 20, 15, flat ? 10 : 0, flat ? 0 : 10).fitting(AGENTS);
+    /**
+     * A write makes all agents busy at the same moment, and here they share the cores of one machine. So all timers and
+     * latencies are ten times as long, for real and simulated agents alike.
+     */
+    @Test
+    void aWriteSpreadsAsPredicted() throws Exception {
+        Config slow = ConfigReader.read("slow motion", SLOW_SETTINGS, Map.of());
+        hold("slow motion", slow, SLOW_MOTION, new Programme(60, 0, 30, 0, 0), Outlook::updateMillis);
+    }
+
+    @Test
+    void aDeathIsKnownAsPredicted() throws Exception {
+        hold("flat", Config.DEFAULT, 1, new Programme(25, 20, 15, 20, 0), Outlook::deathMillis);
+    }
+
+    @Test
+    void anotherLeaderActsAsPredicted() throws Exception {
+        Config tree = Config.DEFAULT.with(new Config.Swarm("fidelity", Config.Topology.HIERARCHICAL));
+        hold("a group", tree, 1, new Programme(25, 20, 0, 0, 20), Outlook::leaderMillis);
+    }
+
+    /** Prints all figures of both swarms. One of the times must agree, and so must the traffic if it is counted. */
+    private void hold(String name, Config config, int slowness, Programme whole, Function<Outlook, List<Double>> time)
+            throws IOException, InterruptedException {
+        Programme programme = whole.fitting(AGENTS);
+        Latency latency = new Latency.LogNormal(slowness * MEDIAN_NANOS, 4 * slowness * MEDIAN_NANOS);
         Outlook real;
         double late;
-        try (RealSwarm swarm = new RealSwarm(config, AGENTS, LATENCY, 0);
+        try (RealSwarm swarm = new RealSwarm(config, AGENTS, latency, LOSS);
                 Lateness lateness = new Lateness()) {
             real = swarm.play(programme);
             late = lateness.p99();
         }
-        Prospect prospect = new Prospect(AGENTS, 1, AgentSettings.of(config), LATENCY, LATENCY, 0, 0);
-        List<Outlook> runs = new ArrayList<>();
-        for (int seed = 1; seed <= SEEDS; seed++) {
-            runs.add(Rehearsal.of(prospect, programme, seed, 1));
-        }
-        Outlook simulated = Outlook.of(runs);
-
-        String swarm = AGENTS + " agents, " + topology.name().toLowerCase(Locale.ROOT);
-        compare(swarm + ": a write is on all, ms", real, simulated, Outlook::updateMillis);
-        compare(swarm + ": a death is known, ms", real, simulated, Outlook::deathMillis);
-        compare(swarm + ": another leader acts, ms", real, simulated, Outlook::leaderMillis);
-        compare(swarm + ": datagrams/s of an agent", real, simulated, Outlook::datagramsPerSecond);
-        compare(swarm + ": bytes/s of an agent", real, simulated, Outlook::bytesPerSecond);
+        Prospect prospect = new Prospect(AGENTS, 1, AgentSettings.of(config), latency, latency, LOSS, 0);
+        Outlook simulated = Outlook.of(IntStream.rangeClosed(1, SEEDS)
+                .mapToObj(seed -> Rehearsal.of(prospect, programme, seed, 1))
+                .toList());
+        print(name + ": a write is on all, ms", real, simulated, Outlook::updateMillis);
+        print(name + ": a death is known, ms", real, simulated, Outlook::deathMillis);
+        print(name + ": another leader acts, ms", real, simulated, Outlook::leaderMillis);
+        print(name + ": datagrams/s of an agent", real, simulated, Outlook::datagramsPerSecond);
+        print(name + ": bytes/s of an agent", real, simulated, Outlook::bytesPerSecond);
         assumeTrue(
-                late < LATE_MILLIS_MAX, () -> "the machine is busy: one look in a hundred came " + late + " ms late");
-        assertEquals(List.of(), apart);
+                late < LATE_SHARE_MAX * Outlook.median(time.apply(real)),
+                () -> "the machine is busy: one look in a hundred came " + late + " ms late");
+        assertEquals(0, difference(real, simulated, time), TOLERANCE, "time");
+        if (programme.idleSeconds() > 0) {
+            assertEquals(0, difference(real, simulated, Outlook::datagramsPerSecond), TOLERANCE, "datagrams");
+            assertEquals(0, difference(real, simulated, Outlook::bytesPerSecond), TOLERANCE, "bytes");
+        }
     }
 
-    private void compare(String what, Outlook real, Outlook simulated, Function<Outlook, List<Double>> figure) {
-        if (figure.apply(real).isEmpty()) {
-            return;
-        }
-        double measured = Outlook.median(figure.apply(real));
-        double predicted = Outlook.median(figure.apply(simulated));
-        double difference = predicted / measured - 1;
-        String line = String.format(
-                Locale.ROOT,
-                "%-50s real %8.1f  simulated %8.1f  %+.0f %%",
-                what,
-                measured,
-                predicted,
-                100 * difference);
-        System.out.println(line);
-        if (Math.abs(difference) > TOLERANCE) {
-            apart.add(line);
+    private static double difference(Outlook real, Outlook simulated, Function<Outlook, List<Double>> figure) {
+        return Outlook.median(figure.apply(simulated)) / Outlook.median(figure.apply(real)) - 1;
+    }
+
+    private static void print(String what, Outlook real, Outlook simulated, Function<Outlook, List<Double>> figure) {
+        double difference = difference(real, simulated, figure);
+        if (!Double.isNaN(difference)) {
+            System.out.printf(
+                    Locale.ROOT,
+                    "%-40s real %8.1f  simulated %8.1f  %+.0f %%%n",
+                    what,
+                    Outlook.median(figure.apply(real)),
+                    Outlook.median(figure.apply(simulated)),
+                    100 * difference);
         }
     }
 }

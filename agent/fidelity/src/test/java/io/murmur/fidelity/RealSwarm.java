@@ -124,7 +124,8 @@ final class RealSwarm implements AutoCloseable {
         return millis;
     }
 
-    private long update() {
+    /** Writes a key, and returns the nanoseconds until all agents hold it. */
+    long update() {
         byte[] key = ("followed-" + dice.nextInt()).getBytes(StandardCharsets.UTF_8);
         String name = new String(key, StandardCharsets.UTF_8);
         sightings.await(event -> event instanceof Event.EntryApplied applied
