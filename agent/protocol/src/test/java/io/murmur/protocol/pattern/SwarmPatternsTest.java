@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,11 +94,22 @@ class SwarmPatternsTest {
         assertEquals(List.of(PatternKind.HERDING), crowd.kinds());
     }
 
-    /** A hundred runs in which agents write and change their minds by themselves, and now and then one dies. */
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 10, 1_000})
-    void raisesNoFalseAlarm(int opinions) {
-        for (int seed = 0; seed < 25; seed++) {
+    void raisesNoFalseAlarmAmongFewAgents(int opinions) {
+        staysCalm(opinions, 3);
+    }
+
+    @Tag("campaign")
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 10, 1_000})
+    void raisesNoFalseAlarmInAHundredRuns(int opinions) {
+        staysCalm(opinions, 25);
+    }
+
+    /** Agents write and change their minds by themselves, and now and then one dies. Each run has more of them. */
+    private static void staysCalm(int opinions, int runs) {
+        for (int seed = 0; seed < runs; seed++) {
             Crowd calm = new Crowd(4 * (5 + seed), seed);
             for (int i = 0; i < 5; i++) {
                 calm.pass(
