@@ -29,8 +29,30 @@ export function refill(home, children) {
   }
 }
 
+/**
+ * Has the body of a table show rows of {kind, texts}. It changes only what differs, since new rows cost the browser a frame.
+ *
+ * @param row makes an empty row
+ */
+export function rewrite(body, rows, row) {
+  while (body.rows.length > rows.length) {
+    body.deleteRow(-1);
+  }
+  rows.forEach(({kind = '', texts}, i) => {
+    const shown = body.rows[i] ?? body.appendChild(row());
+    shown.className = kind;
+    texts.forEach((text, column) => {
+      if (shown.cells[column].textContent !== text) {
+        shown.cells[column].textContent = text;
+      }
+    });
+  });
+}
+
+const formats = [];
+
 export function number(value, digits = 0) {
-  return value.toLocaleString('en-US', {maximumFractionDigits: digits});
+  return (formats[digits] ??= new Intl.NumberFormat('en-US', {maximumFractionDigits: digits})).format(value);
 }
 
 export function plural(count, word) {

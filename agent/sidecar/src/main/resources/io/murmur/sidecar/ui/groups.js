@@ -37,7 +37,7 @@ function describe(group) {
     group.zone,
     group.members === undefined ? '' : plural(group.members, 'member'),
     group.role === 'leader' ? 'led by this agent' : group.role ? 'this agent is a ' + group.role.replace('_', '-') : 'above this agent',
-    sum ? plural(sum.live, 'agent') + ' in ' + plural(sum.groups, 'group') + ' below, ' + number(100 * sum.share) + ' % agree' : '',
+    sum ? plural(sum.live, 'agent') + ' in ' + plural(sum.groups, 'group') + ' below, ' + number(100 * sum.share) + '\u00a0% agree' : '',
   ];
   return make('li', {class: group.leader ? '' : 'headless'},
     make('h3', {}, 'Level ' + group.level + (group.leader ? ': led by ' + node(group.leader) : ': no leader, an election is due')),
@@ -72,9 +72,9 @@ export function fill(home, shown) {
   const watch = new Watch('leader/watch', (_, state) => {
     led = state.leader?.id ?? null;
     listeners.forEach(listener => listener());
+    swarm.readSoon(); // members that a division took to another group are in no change
     look();
   }, error => shown(error.status !== 404 && led !== null));
-  let flat = false;
   swarm.on('watching', on => on ? watch.begin() : watch.end());
-  swarm.on('members', () => led === null || flat || soon());
+  swarm.on('members', () => led === null || soon());
 }

@@ -1,5 +1,5 @@
 // The members of the swarm: a ring to see, and a list to read.
-import {command, make, number, plural, table} from './elements.js';
+import {command, make, number, plural, rewrite, table} from './elements.js';
 import * as groups from './groups.js';
 import {Ring} from './ring.js';
 import * as swarm from './swarm.js';
@@ -9,6 +9,7 @@ export const title = 'Members';
 
 const LISTED_MAX = 50;
 const LIST_MILLIS = 500;
+const COLUMNS = ['name', 'status', 'zone', 'tags', 'address', 'id'];
 const ORDER = {dead: 0, suspect: 1, alive: 2, left: 3};
 
 const byPlace = new Intl.Collator('en', {numeric: true});
@@ -17,11 +18,15 @@ function compare(one, other) {
   return byPlace.compare(one.zone, other.zone) || byPlace.compare(one.name, other.name) || (one.id < other.id ? -1 : 1);
 }
 
+function tags(member) {
+  return Object.entries(member.tags ?? {}).map(tag => tag.join('=')).join(', ');
+}
+
 export function fill(home, shown) {
   const dots = make('canvas', {role: 'img'});
   const lines = make('canvas', {'aria-hidden': 'true'});
   const pointed = make('p', {class: 'pointed faint', 'aria-hidden': 'true'});
-  const filter = make('input', {type: 'search', id: 'member', placeholder: 'name, zone, address or status', autocomplete: 'off', spellcheck: 'false'});
+  const filter = make('input', {type: 'search', id: 'member', placeholder: 'name, zone, tag, address or status', autocomplete: 'off', spellcheck: 'false'});
   const rows = make('tbody');
   const rest = make('p', {class: 'faint'});
   const counts = Object.fromEntries(['alive', 'suspect', 'dead', 'left'].map(status => [status, make('b')]));
@@ -30,7 +35,7 @@ export function fill(home, shown) {
     make('ul', {class: 'legend'}, ...Object.entries(counts).map(([status, count]) => make('li', {class: status}, count, ' ' + status)),
       make('li', {class: 'write'}, 'a write that arrives at this agent, from the one that wrote it')),
     make('label', {for: 'member'}, 'Find members'), filter,
-    table('list of members', ['name', 'status', 'zone', 'address', 'id'], rows),
+    table('list of members', COLUMNS, rows),
     rest, command('members'));
   const ring = new Ring(dots, lines);
   let order = [];
@@ -40,11 +45,11 @@ export function fill(home, shown) {
   function list() {
     const wanted = filter.value.trim().toLowerCase();
     const found = order.filter(member => !wanted
-      || [member.name, member.zone, member.address, member.status, member.id].some(text => text.toLowerCase().includes(wanted)))
+      || [member.name, member.zone, member.address, member.status, member.id, tags(member)].some(text => text.toLowerCase().includes(wanted)))
       .sort((one, other) => ORDER[one.status] - ORDER[other.status]);
-    rows.replaceChildren(...found.slice(0, LISTED_MAX).map(member => make('tr', {class: member.status},
-      make('th', {scope: 'row'}, member.name + (member.self ? ' (this agent)' : '')),
-      ...[member.status, member.zone, member.address, member.id].map(text => make('td', {}, text)))));
+    rewrite(rows, found.slice(0, LISTED_MAX).map(member => ({kind: member.status,
+      texts: [member.name + (member.self ? ' (this agent)' : ''), member.status, member.zone, tags(member), member.address, member.id]})),
+    () => make('tr', {}, make('th', {scope: 'row'}), COLUMNS.slice(1).map(() => make('td'))));
     rest.textContent = found.length === 0 ? 'No member is like that.'
       : found.length > LISTED_MAX ? 'and ' + number(found.length - LISTED_MAX) + ' more: type to find them' : '';
   }

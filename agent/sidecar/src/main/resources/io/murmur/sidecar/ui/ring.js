@@ -11,6 +11,7 @@ const FLIGHTS_MAX = 200;
 /** A large ring is drawn anew so often at most; the lines move at every frame. */
 const DRAW_MILLIS = 100;
 const LARGE = 2_000;
+const STILL = matchMedia('(prefers-reduced-motion: reduce)');
 
 export class Ring {
   #dots;
@@ -52,7 +53,7 @@ export class Ring {
   fly(from, to) {
     const begin = this.#places.get(from);
     const end = this.#places.get(to);
-    if (!begin || !end || document.hidden || matchMedia('(prefers-reduced-motion: reduce)').matches) {
+    if (!begin || !end || document.hidden || STILL.matches) {
       return;
     }
     if (this.#flights.length === 0) {

@@ -1,10 +1,13 @@
 // What the agent knows of its swarm: its members now, and every change as the agent learns of it.
 import {ask, Watch} from './agent.js';
+import {isOwn} from './entries.js';
 
 const listeners = {members: [], entry: [], state: [], watching: [], beat: []};
 
 /** The agent forgets members that left long ago. The page does when so many have come that it reads all anew. */
 const COME_MAX = 1_000;
+/** After a change of tags the page reads all members anew: after this time, or a millisecond for each member. */
+const READ_MILLIS = 500;
 
 export const members = new Map();
 export let self = null;
@@ -30,6 +33,7 @@ function keep(member) {
   if (before?.name !== member.name || before?.zone !== member.zone) {
     order++;
   }
+  member.tags ??= before?.tags; // a change of a member says nothing of its tags
   members.set(member.id, member);
   if (member.self) {
     self = member;
@@ -50,6 +54,19 @@ async function readAll() {
   }
 }
 
+let waiting = false;
+
+/** Reads all members anew, for changes that the watch does not tell. */
+export function readSoon() {
+  if (!waiting) {
+    waiting = true;
+    setTimeout(() => {
+      waiting = false;
+      readAll();
+    }, Math.max(READ_MILLIS, members.size));
+  }
+}
+
 const watch = new Watch('watch?of=all', (name, change) => {
   if (name === 'change') {
     if (change.member) {
@@ -60,6 +77,9 @@ const watch = new Watch('watch?of=all', (name, change) => {
       }
       tell('members');
     } else {
+      if (isOwn(change.entry) && change.entry.name === 'murmur/tags') {
+        readSoon();
+      }
       tell('entry', change);
     }
   } else {

@@ -1,7 +1,7 @@
 // Writes as they arrive, and how far the latest of them has spread.
 import {ask} from './agent.js';
 import {Delays} from './delays.js';
-import {command, make, number, plural, shorten, span, table} from './elements.js';
+import {command, make, number, plural, rewrite, shorten, span, table} from './elements.js';
 import {brief, isOwn, label, path} from './entries.js';
 import * as swarm from './swarm.js';
 
@@ -29,9 +29,9 @@ export function fill(home, shown) {
   let following = false;
 
   function show() {
-    rows.replaceChildren(...latest.map(({entry, delayMillis, ended}) => make('tr', {}, make('th', {scope: 'row'}, shorten(label(entry), 40)),
-      make('td', {class: 'value'}, ended ? 'ended' : brief(entry)), make('td', {}, shorten(swarm.nameOf(entry.owner), 30)),
-      make('td', {}, entry.owner === swarm.self?.id ? 'written here' : span(delayMillis)))));
+    rewrite(rows, latest.map(({entry, delayMillis, ended}) => ({texts: [shorten(label(entry), 40), ended ? 'ended' : brief(entry),
+      shorten(swarm.nameOf(entry.owner), 30), entry.owner === swarm.self?.id ? 'written here' : span(delayMillis)]})),
+    () => make('tr', {}, make('th', {scope: 'row'}), make('td', {class: 'value'}), make('td'), make('td')));
   }
 
   async function follow(entry) {

@@ -59,6 +59,9 @@ class SwarmPageBrowserIT {
             browser.await(HEADLINE + " === 'This agent is alone in its swarm'");
 
             browser.await("document.querySelector('#keys tbody button')?.textContent === '<b>bold</b>'");
+            agent.operations().services().retag(tags -> tags.with("role", "db")).join();
+            browser.await("document.querySelector('#members tbody')?.textContent.includes('role=db')");
+
             browser.look("document.getElementById('prefix').focus()");
             for (int i = 0; i < 2; i++) {
                 browser.press("Tab"); // over the list, which scrolls, to its first key
