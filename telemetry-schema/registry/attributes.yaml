@@ -44,6 +44,29 @@ attributes:
         - {id: seeds, value: seeds, brief: "No seed of the agent has answered yet, or the agent reaches its seeds from another address than others are told.", stability: development}
         - {id: telemetry, value: telemetry, brief: "The receiver of the agent's signals does not take them.", stability: development}
         - {id: api, value: api, brief: "The file of tokens, the certificate or the record of changes of the agent's API has a fault.", stability: development}
+  - key: murmur.service.health
+    stability: development
+    brief: What the last check of a service found.
+    type:
+      members:
+        - {id: healthy, value: healthy, brief: "Lookups find the service.", stability: development}
+        - {id: unhealthy, value: unhealthy, brief: "The check failed, or has not ended yet.", stability: development}
+  - key: murmur.handler.outcome
+    stability: development
+    brief: What became of a handler's command.
+    type:
+      members:
+        - {id: succeeded, value: succeeded, brief: "It ended with code 0.", stability: development}
+        - {id: failed, value: failed, brief: "It did not start, took too long, or ended with another code.", stability: development}
+        - {id: dropped, value: dropped, brief: "It was not run, because too many waited.", stability: development}
+  - key: murmur.dns.outcome
+    stability: development
+    brief: How a question of DNS was answered.
+    type:
+      members:
+        - {id: found, value: found, brief: "With at least one record.", stability: development}
+        - {id: empty, value: empty, brief: "There is no such name, or no such record.", stability: development}
+        - {id: refused, value: refused, brief: "The question is malformed, or not for this server.", stability: development}
   - key: murmur.pattern.kind
     stability: development
     brief: What the agents of a swarm do together.

@@ -546,6 +546,39 @@ metrics:
       - ref: error.type
         requirement_level: required
         examples: ["malformed", "forged"]
+  - name: murmur.service.instances
+    stability: development
+    requirement_level: recommended
+    brief: Number of services beside the agent; only told if it has any.
+    instrument: gauge
+    unit: "{service}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.service.health]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.service.health
+        requirement_level: required
+  - name: murmur.handler.runs
+    stability: development
+    requirement_level: recommended
+    brief: Number of commands that the agent's handlers were to run; only told if it has handlers.
+    instrument: counter
+    unit: "{run}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.handler.outcome]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.handler.outcome
+        requirement_level: required
+  - name: murmur.dns.answers
+    stability: development
+    requirement_level: recommended
+    brief: Number of questions of DNS that the agent answered; only told if `dns.bind` is set.
+    instrument: counter
+    unit: "{answer}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.dns.outcome]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.dns.outcome
+        requirement_level: required
   - name: murmur.swarm.patterns
     stability: development
     requirement_level: recommended

@@ -94,7 +94,18 @@ final class Binder {
         }
     }
 
+    /** Reads a command that is only a program. No shell splits it, so arguments need a list. */
+    private List<String> program(Scalar word, String path) {
+        String program = String.valueOf(scalar(String.class, "", word, path));
+        return program.isEmpty() || program.contains(" ")
+                ? refuse(List.of(), word.at(), path, "expected a program, or a list such as [./script, --fast]")
+                : List.of(program);
+    }
+
     private Object list(Yaml found, String path) {
+        if (found instanceof Scalar word && (path.endsWith("].run") || path.endsWith("].check.command"))) {
+            return program(word, path);
+        }
         if (!(found instanceof Sequence sequence)) {
             return refuse(List.of(), found.at(), path, "expected a list");
         }

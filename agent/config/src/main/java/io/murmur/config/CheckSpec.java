@@ -38,8 +38,8 @@ public record CheckSpec(String http, String tcp, Span ttl, List<String> command,
                 "ttl must be 1s to 1d");
         Check.that(every.nanos() >= SECOND.nanos() && every.nanos() <= DAY.nanos(), "every must be 1s to 1d");
         Check.that(
-                within.nanos() >= 1_000_000 && within.nanos() <= Math.min(every.nanos(), WITHIN_MAX.nanos()),
-                "within must be 1ms to " + WITHIN_MAX + ", and no longer than every");
+                within.nanos() >= 1_000_000 && within.nanos() <= WITHIN_MAX.nanos(),
+                "within must be 1ms to " + WITHIN_MAX);
     }
 
     private static boolean isHttp(String text) {
@@ -51,6 +51,11 @@ public record CheckSpec(String http, String tcp, Span ttl, List<String> command,
         } catch (IllegalArgumentException e) {
             return false;
         }
+    }
+
+    /** Returns how long a check may take. It ends before the next one begins, whatever {@code within} says. */
+    public Span limit() {
+        return within.nanos() <= every.nanos() ? within : every;
     }
 
     /** Returns the host that the check reaches; empty if it reaches none. */

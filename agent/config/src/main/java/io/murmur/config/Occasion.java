@@ -9,6 +9,7 @@ public enum Occasion {
     LEADER_CHANGED,
     TROUBLE,
     TROUBLE_ENDED,
+    PATTERN,
     EVENT,
     QUERY;
 
@@ -18,7 +19,7 @@ public enum Occasion {
     }
 
     /** Returns whether an application names what happens. */
-    boolean named() {
+    public boolean named() {
         return this == EVENT || this == QUERY;
     }
 }

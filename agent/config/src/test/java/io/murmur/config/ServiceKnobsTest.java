@@ -83,4 +83,12 @@ class ServiceKnobsTest {
     void servicesCannotComeFromAVariable() {
         assertTrue(problem("", Map.of("MURMUR_SERVICES_REGISTER", "web")).contains("only be set in a file"));
     }
+
+    @Test
+    void aCommandWithoutArgumentsNeedsNoList() throws ConfigException {
+        Config config = read("events: {handlers: [{on: member-dead, run: ./script}]}", Map.of());
+        assertEquals(List.of("./script"), config.events().handlers().getFirst().run());
+        assertTrue(problem("events: {handlers: [{run: ./script --fast}]}", Map.of())
+                .contains("a list such as"));
+    }
 }

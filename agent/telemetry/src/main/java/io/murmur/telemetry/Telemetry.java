@@ -42,6 +42,7 @@ public final class Telemetry implements AutoCloseable {
     private record Shared(
             Counters counters,
             Gauges gauges,
+            ApplicationMetrics applications,
             DecisionGauges decisions,
             PassportGauge passport,
             PatternSignals patterns,
@@ -62,6 +63,7 @@ public final class Telemetry implements AutoCloseable {
             this(
                     new Counters(meter, set, tallies),
                     new Gauges(meter),
+                    new ApplicationMetrics(meter),
                     new DecisionGauges(meter),
                     new PassportGauge(meter),
                     new PatternSignals(meter, logger),
@@ -81,6 +83,7 @@ public final class Telemetry implements AutoCloseable {
     public static int seriesMax() {
         return Cells.COUNT
                 + Gauges.SERIES
+                + ApplicationMetrics.SERIES
                 + DecisionGauges.SERIES
                 + PassportGauge.SERIES
                 + PatternSignals.SERIES
@@ -205,6 +208,11 @@ public final class Telemetry implements AutoCloseable {
         shared.gauges().holds(now);
     }
 
+    /** Has what the agent does for applications reported at each collection from now on. Any thread may call this. */
+    public void serves(Supplier<ApplicationCounts> now) {
+        shared.applications().follows(now);
+    }
+
     /** Has the agent's troubles reported at each collection from now on. Any thread may call this. */
     public void troubles(Supplier<Set<AgentTrouble>> now) {
         shared.gauges().troubled(now);
@@ -239,6 +247,7 @@ public final class Telemetry implements AutoCloseable {
     public void close() {
         shared.counters().close();
         shared.gauges().close();
+        shared.applications().close();
         shared.decisions().close();
         shared.passport().close();
         shared.patterns().close();

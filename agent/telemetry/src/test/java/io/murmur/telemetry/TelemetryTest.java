@@ -16,6 +16,9 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
+import io.murmur.schema.MurmurAttributes.DnsOutcome;
+import io.murmur.schema.MurmurAttributes.HandlerOutcome;
+import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.Signal;
@@ -188,6 +191,10 @@ class TelemetryTest {
         List<Pattern> patterns = Stream.of(PatternKind.values())
                 .map(kind -> new Pattern(kind, "load", 12, AGENT))
                 .toList();
+        telemetry.serves(() -> new ApplicationCounts(
+                new OutcomeCounts<>(ServiceHealth.class).now(),
+                new OutcomeCounts<>(HandlerOutcome.class).now(),
+                new OutcomeCounts<>(DnsOutcome.class).now()));
         telemetry.patterns(() -> patterns);
         patterns.forEach(pattern -> telemetry.began(NOW, pattern));
         telemetry.tally().sent(100);

@@ -4,14 +4,10 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.OwnedName;
-import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +21,11 @@ public record AgentCondition(int load, int latency) {
     public static final int LOAD_MAX = 20;
     public static final int LATENCY_MAX = 12;
 
+    /** The name of the entry. */
+    public static final String NAME = OwnedName.RESERVED + "condition";
+
     private static final long LATENCY_NANOS = 250_000;
-    private static final byte[] NAME = (OwnedName.RESERVED + "condition").getBytes(StandardCharsets.UTF_8);
+    private static final byte[] NAME_BYTES = NAME.getBytes(StandardCharsets.UTF_8);
 
     public AgentCondition {
         if (load < 0 || load > LOAD_MAX || latency < 0 || latency > LATENCY_MAX) {
@@ -47,7 +46,7 @@ public record AgentCondition(int load, int latency) {
 
     /** Returns the key under which an agent tells its condition. */
     public static byte[] key(Writer agent) {
-        return OwnedName.of(List.of(agent), NAME).key();
+        return OwnedName.of(List.of(agent), NAME_BYTES).key();
     }
 
     /** Returns the value that tells this. */
@@ -57,30 +56,18 @@ public record AgentCondition(int load, int latency) {
 
     /** Returns what an entry tells. Null if it tells no condition. */
     public static @Nullable AgentCondition read(Entry entry) {
-        if (entry.keyLength() != OwnedKey.PREFIX_BYTES + NAME.length || entry.kind() != Kind.INLINE) {
+        if (entry.keyLength() != OwnedKey.PREFIX_BYTES + NAME_BYTES.length || entry.kind() != Kind.INLINE) {
             return null;
         }
         byte[] key = entry.keyBytes();
         byte[] value = entry.value();
         boolean tells = OwnedKey.isOwned(key)
-                && Arrays.equals(key, OwnedKey.PREFIX_BYTES, key.length, NAME, 0, NAME.length)
+                && Arrays.equals(key, OwnedKey.PREFIX_BYTES, key.length, NAME_BYTES, 0, NAME_BYTES.length)
                 && value.length >= 2
                 && value[0] >= 0
                 && value[0] <= LOAD_MAX
                 && value[1] >= 0
                 && value[1] <= LATENCY_MAX;
         return tells ? new AgentCondition(value[0], value[1]) : null;
-    }
-
-    /** Returns what a state says of all agents, by their ids. */
-    public static Map<Long, AgentCondition> all(State state) {
-        Map<Long, AgentCondition> all = new HashMap<>();
-        state.forEach(Scope.SWARM, entry -> {
-            AgentCondition condition = read(entry);
-            if (condition != null) {
-                all.put(entry.owner(), condition);
-            }
-        });
-        return all;
     }
 }

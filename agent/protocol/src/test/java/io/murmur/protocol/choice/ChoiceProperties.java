@@ -10,10 +10,8 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Writer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -125,7 +123,7 @@ class ChoiceProperties {
     }
 
     @Example
-    void aStateSaysHowItsAgentsAre() {
+    void anEntrySaysHowItsAgentIs() {
         Hasher hasher = new Hasher();
         Writer agent = new Writer(77, 8);
         AgentCondition condition = new AgentCondition(3, 4);
@@ -133,8 +131,8 @@ class ChoiceProperties {
         Entry other = Entry.put(new Origin(9, 78, Scope.SWARM), new byte[] {1}, condition.encode(), hasher);
         Entry broken = Entry.put(
                 new Origin(9, 79, Scope.SWARM), AgentCondition.key(new Writer(79, 8)), new byte[] {99, 1}, hasher);
-        State state = State.empty(Limits.DEFAULT).apply(List.of(told, other, broken));
-        assertEquals(Map.of(77L, condition), AgentCondition.all(state));
+        assertEquals(condition, AgentCondition.read(told));
+        assertNull(AgentCondition.read(broken));
         assertNull(AgentCondition.read(other));
         assertTrue(!condition.isNews(new AgentCondition(4, 5)) && condition.isNews(new AgentCondition(5, 4)));
         assertTrue(condition.isNews(null));

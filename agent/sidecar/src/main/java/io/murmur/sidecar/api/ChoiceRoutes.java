@@ -15,6 +15,8 @@ import io.murmur.sidecar.api.Parameter.Choice;
 import io.murmur.sidecar.api.Parameter.Range;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.service.TagRule;
+import io.murmur.sidecar.service.Where;
 import io.murmur.sidecar.transport.Addresses;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,7 +29,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests to choose agents for a task. */
-record ChoiceRoutes(Node node, Audience.Tags tags) {
+record ChoiceRoutes(Node node, TagRule tags) {
     private static final Parameter COUNT =
             new Parameter("count", false, "How many agents.", new Range(1, ChoiceWish.COUNT_MAX), "1");
     private static final Parameter BY = Parameter.query(
@@ -60,13 +62,10 @@ record ChoiceRoutes(Node node, Audience.Tags tags) {
         ChoiceWish wish = new ChoiceWish(request.number(COUNT), weights, apart, task == null ? "" : task);
         Audience audience = Posting.audience(request);
         View view = node.view();
-        List<Member> members = new ArrayList<>();
-        view.roster().forEach(member -> {
-            if (member.status().live() && audience.includes(member, tags)) {
-                members.add(member);
-            }
-        });
-        Map<Long, AgentCondition> conditions = weights.isEmpty() ? Map.of() : AgentCondition.all(view.state());
+        List<Member> members =
+                Where.members(view.roster(), audience.zone(), TagRoutes.where(request), tags.services()::tags);
+        Map<Long, AgentCondition> conditions =
+                weights.isEmpty() ? Map.of() : tags.services().conditions();
         List<ChosenDocument> chosen = AgentChoice.of(members, conditions, wish).stream()
                 .map(agent -> document(agent, wish))
                 .toList();

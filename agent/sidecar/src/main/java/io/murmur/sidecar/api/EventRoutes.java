@@ -67,7 +67,7 @@ record EventRoutes(Posting posting, Asking asking, EventInbox inbox, Watches wat
 
     private @Nullable EventDocument document(Feed.Change change, @Nullable String name) {
         Entry entry = change.entry();
-        SwarmEvent event = entry == null ? null : inbox.read(entry);
+        SwarmEvent event = entry == null || change.ended() ? null : inbox.read(entry);
         return entry == null || event == null || event.inquiry() != null || (name != null && !name.equals(event.name()))
                 ? null
                 : EventDocument.of(event, entry, change.delayNanos());

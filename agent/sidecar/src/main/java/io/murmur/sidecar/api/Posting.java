@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api;
 
+import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.EventRing;
 import io.murmur.protocol.event.Inquiry;
@@ -13,7 +14,10 @@ import io.murmur.sidecar.api.EventDocuments.EventDocument;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.service.OwnLifetime;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Sends events in the agent's name. */
@@ -25,9 +29,15 @@ final class Posting {
     private final Entries entries;
     private final long restMillis;
 
+    /** When each place of the ring was written, by the clock that is never set. */
+    private final Map<Bytes, Long> sentNanos = new HashMap<>();
+
+    private final long beganNanos;
+
     Posting(Node node, Entries entries) {
         this.node = node;
         this.entries = entries;
+        this.beganNanos = node.nowNanos();
         this.restMillis =
                 EventRing.REST_INTERVALS * node.config().gossip().interval().nanos() / 1_000_000;
     }
@@ -82,12 +92,18 @@ final class Posting {
     private synchronized Entry send(SwarmEvent event, Creation creation) throws Refused {
         long nowMillis = node.wallMillis(node.nowNanos());
         EventRing.Turn turn = EventRing.next(node.view().state(), node.writer(), nowMillis, restMillis, new Hasher());
-        if (turn.waitMillis() > 0) {
+        // versions run ahead of a wall clock that is slow or was set back, and that must not prolong the rest
+        long restedMillis = (node.nowNanos() - sentNanos.getOrDefault(turn.key(), beganNanos)) / 1_000_000;
+        long waitMillis = Math.min(turn.waitMillis(), restMillis - restedMillis);
+        if (waitMillis > 0) {
             throw new Refused(Problem.of(
                     ProblemKind.EVENTS,
-                    "its last " + EventRing.PLACES + " events still spread; the next one can go in " + turn.waitMillis()
+                    "its last " + EventRing.PLACES + " events still spread; the next one can go in " + waitMillis
                             + " ms"));
         }
-        return entries.put(turn.key().toArray(), event.encode(), Scope.SWARM, Condition.NONE, creation);
+        Lifetime lifetime = OwnLifetime.ofEvent(node.config());
+        Entry sent = entries.put(turn.key().toArray(), event.encode(), Scope.SWARM, lifetime, Condition.NONE, creation);
+        sentNanos.put(turn.key(), node.nowNanos());
+        return sent;
     }
 }

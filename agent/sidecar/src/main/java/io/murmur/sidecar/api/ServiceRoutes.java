@@ -145,11 +145,11 @@ record ServiceRoutes(Node node, Services services, Entries entries) {
                 (names.isEmpty() ? List.of(Services.AGENTS) : names)
                         .stream()
                                 .flatMap(name -> services.find(name, EVERYTHING).stream())
-                                .map(ServiceRoutes::target)
+                                .map(this::target)
                                 .toList());
     }
 
-    private static TargetDocument target(Instance one) {
+    private TargetDocument target(Instance one) {
         Map<String, String> labels = new TreeMap<>();
         labels.put("__meta_murmur_service", one.spec().name());
         labels.put("__meta_murmur_service_id", one.spec().ownId());
@@ -157,11 +157,9 @@ record ServiceRoutes(Node node, Services services, Entries entries) {
         labels.put("__meta_murmur_agent_id", Documents.hex(one.owner()));
         labels.put("__meta_murmur_zone", one.zone().label());
         labels.put("__meta_murmur_healthy", Boolean.toString(one.healthy()));
-        one.spec()
-                .tags()
-                .values()
-                .forEach((name, value) ->
-                        labels.put("__meta_murmur_tag_" + name.replaceAll("[^A-Za-z0-9_]", "_"), value));
+        Map<String, String> tags = new TreeMap<>(services.tags(one.owner()).values());
+        tags.putAll(one.spec().tags().values());
+        tags.forEach((name, value) -> labels.put("__meta_murmur_tag_" + name.replaceAll("[^A-Za-z0-9_]", "_"), value));
         String place = new HostPort(one.spec().address(), one.spec().port()).toString();
         return new TargetDocument(List.of(place), labels);
     }

@@ -44,7 +44,9 @@ record TagRoutes(Services services, Entries entries) {
     /** Returns the conditions of a request on tags. */
     static List<Where> where(ApiRequest request) throws Refused {
         try {
-            return request.all(WHERE).stream().map(Where::parse).toList();
+            return request.all(WHERE).stream()
+                    .flatMap(text -> Where.parseAll(text).stream())
+                    .toList();
         } catch (IllegalArgumentException e) {
             throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
         }

@@ -64,7 +64,7 @@ final class ChooseCommand extends ApiCommand {
                     agent.id(),
                     agent.address(),
                     agent.why().isEmpty() ? "" : number(agent.score()),
-                    why);
+                    why.isEmpty() ? "by lot" : why);
         }
         table.print(out);
         out.println(choice.agents().size() + " of " + choice.of() + " agents");

@@ -21,6 +21,12 @@ final class DnsConnection extends SimpleChannelInboundHandler<DnsQuery> {
         var _ = context.writeAndFlush(responder.answer(query, answer, BYTES_MAX), context.voidPromise());
     }
 
+    /** Reads no further questions while the asker does not read its answers, so that these cannot fill the memory. */
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        context.channel().config().setAutoRead(context.channel().isWritable());
+    }
+
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         var _ = context.close();

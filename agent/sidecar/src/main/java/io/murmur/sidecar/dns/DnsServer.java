@@ -3,6 +3,7 @@ package io.murmur.sidecar.dns;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
+import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.transport.EventLoops;
@@ -21,10 +22,12 @@ import io.netty.handler.codec.dns.DatagramDnsQueryDecoder;
 import io.netty.handler.codec.dns.DatagramDnsResponseEncoder;
 import io.netty.handler.codec.dns.TcpDnsQueryDecoder;
 import io.netty.handler.codec.dns.TcpDnsResponseEncoder;
+import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Answers questions of DNS about the swarm, by datagrams and by connections, on a thread of its own. */
@@ -41,6 +44,7 @@ public final class DnsServer implements AutoCloseable {
     private final EventLoopGroup loop;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Channel datagrams;
+    private final Responder responder;
 
     /**
      * Begins to answer.
@@ -53,15 +57,14 @@ public final class DnsServer implements AutoCloseable {
         if (!place.getAddress().isLoopbackAddress()) {
             throw new IllegalArgumentException("dns.bind must be a loopback address, and " + place + " is none");
         }
-        Responder responder =
-                new Responder(new SwarmNames(node, services), config.dns().ttlSeconds());
+        responder = new Responder(new SwarmNames(node, services), config.dns().ttlSeconds());
         loop = EventLoops.of(config.transport().sockets(), 1, "murmur-dns");
-        datagrams = bound(datagrams(config.transport().sockets(), responder).bind(place));
+        datagrams = bound(datagrams(config.transport().sockets()).bind(place));
         // the same port, even if the system chose it
-        bound(connections(config.transport().sockets(), responder).bind(bound()));
+        bound(connections(config.transport().sockets()).bind(bound()));
     }
 
-    private Bootstrap datagrams(Sockets sockets, Responder responder) {
+    private Bootstrap datagrams(Sockets sockets) {
         boolean batches = EventLoops.resolved(sockets) == Sockets.EPOLL;
         FixedRecvByteBufAllocator buffers =
                 new FixedRecvByteBufAllocator(batches ? QUESTION_BYTES_MAX * BATCH : QUESTION_BYTES_MAX);
@@ -75,14 +78,14 @@ public final class DnsServer implements AutoCloseable {
                     protected void initChannel(Channel channel) {
                         channel.pipeline()
                                 .addLast(new DatagramDnsQueryDecoder())
-                                .addLast(new DatagramDnsResponseEncoder())
+                                .addLast(new DatagramDnsResponseEncoder(new ResourceEncoder()))
                                 .addLast(new DnsDatagrams(responder));
                     }
                 });
         return batches ? bootstrap.option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, QUESTION_BYTES_MAX) : bootstrap;
     }
 
-    private ServerBootstrap connections(Sockets sockets, Responder responder) {
+    private ServerBootstrap connections(Sockets sockets) {
         return new ServerBootstrap()
                 .group(loop)
                 .channelFactory(EventLoops.listeners(sockets))
@@ -97,7 +100,8 @@ public final class DnsServer implements AutoCloseable {
                                 .pipeline()
                                 .addLast(new ReadTimeoutHandler(IDLE_SECONDS))
                                 .addLast(new TcpDnsQueryDecoder())
-                                .addLast(new TcpDnsResponseEncoder())
+                                .addLast(new TcpDnsResponseEncoder(new ResourceEncoder()))
+                                .addLast(new FlowControlHandler())
                                 .addLast(new DnsConnection(responder));
                     }
                 });
@@ -114,6 +118,11 @@ public final class DnsServer implements AutoCloseable {
     /** Returns where it answers. */
     public InetSocketAddress bound() {
         return (InetSocketAddress) datagrams.localAddress();
+    }
+
+    /** Counts the answers since the start. */
+    public Map<DnsOutcome, Long> answers() {
+        return responder.answers();
     }
 
     /** Closes all sockets with their loop. */

@@ -1,8 +1,7 @@
 package io.murmur.sidecar.dns;
 
 import io.murmur.protocol.wire.Bytes;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.dns.DefaultDnsRawRecord;
+import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.dns.DnsRecord;
 import io.netty.handler.codec.dns.DnsRecordType;
 import java.io.ByteArrayOutputStream;
@@ -14,10 +13,16 @@ import java.nio.charset.StandardCharsets;
 /**
  * Something that DNS says of a name.
  *
- * @param name with a dot at its end
+ * @param name with a dot at its end, or {@link #ASKED}
  * @param data as it travels
  */
 record Resource(String name, DnsRecordType type, Bytes data) {
+    /** Stands for the name in the question. A message points to that name instead of repeating it (RFC 1035, 4.1.4). */
+    static final String ASKED = "";
+
+    /** The question begins right after the header of 12 bytes. */
+    private static final int POINTER_TO_QUESTION = 0xC00C;
+
     /** What stands before the data, beside the name: type, class, time to live, and length. */
     private static final int HEAD_BYTES = 10;
 
@@ -29,11 +34,14 @@ record Resource(String name, DnsRecordType type, Bytes data) {
     }
 
     /** Says where a service listens (RFC 2782). */
-    static Resource service(String name, int order, int port, String target) {
+    static Resource service(int priority, int port, String target) {
         byte[] host = encoded(target);
         ByteBuffer data = ByteBuffer.allocate(6 + host.length);
-        data.putShort((short) order).putShort((short) 1).putShort((short) port).put(host);
-        return new Resource(name, DnsRecordType.SRV, Bytes.of(data.array()));
+        data.putShort((short) priority)
+                .putShort((short) 1)
+                .putShort((short) port)
+                .put(host);
+        return new Resource(ASKED, DnsRecordType.SRV, Bytes.of(data.array()));
     }
 
     /**
@@ -58,12 +66,18 @@ record Resource(String name, DnsRecordType type, Bytes data) {
         return out.toByteArray();
     }
 
-    /** Returns the length in a message. Names are not compressed. */
+    /** Returns the length in a message. */
     int length() {
-        return name.length() + 1 + HEAD_BYTES + data.length();
+        return (name.equals(ASKED) ? Short.BYTES : name.length() + 1) + HEAD_BYTES + data.length();
     }
 
-    DnsRecord record(int seconds) {
-        return new DefaultDnsRawRecord(name, type, seconds, Unpooled.wrappedBuffer(data.toArray()));
+    void write(ByteBuf out, int seconds) {
+        if (name.equals(ASKED)) {
+            out.writeShort(POINTER_TO_QUESTION);
+        } else {
+            out.writeBytes(encoded(name));
+        }
+        out.writeShort(type.intValue()).writeShort(DnsRecord.CLASS_IN).writeInt(seconds);
+        out.writeShort(data.length()).writeBytes(data.toArray());
     }
 }

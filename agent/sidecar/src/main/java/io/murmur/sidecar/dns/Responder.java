@@ -1,5 +1,7 @@
 package io.murmur.sidecar.dns;
 
+import io.murmur.schema.MurmurAttributes.DnsOutcome;
+import io.murmur.telemetry.OutcomeCounts;
 import io.netty.handler.codec.dns.AbstractDnsOptPseudoRrRecord;
 import io.netty.handler.codec.dns.DnsOpCode;
 import io.netty.handler.codec.dns.DnsQuery;
@@ -10,6 +12,7 @@ import io.netty.handler.codec.dns.DnsResponse;
 import io.netty.handler.codec.dns.DnsResponseCode;
 import io.netty.handler.codec.dns.DnsSection;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a question into an answer that its asker can take: no longer than it says, with an extension (RFC 6891) if it has one. */
@@ -25,6 +28,7 @@ final class Responder {
 
     private final SwarmNames names;
     private final int ttlSeconds;
+    private final OutcomeCounts<DnsOutcome> answers = new OutcomeCounts<>(DnsOutcome.class);
 
     Responder(SwarmNames names, int ttlSeconds) {
         this.names = names;
@@ -44,14 +48,25 @@ final class Responder {
      * @param bytesMax the longest message of a connection; 0 for a datagram, whose asker says it
      */
     <R extends DnsResponse> R answer(DnsQuery query, R answer, int bytesMax) {
+        respond(query, answer, bytesMax);
+        DnsOutcome known = answer.count(DnsSection.ANSWER) > 0 ? DnsOutcome.FOUND : DnsOutcome.EMPTY;
+        answers.add(answer.isAuthoritativeAnswer() ? known : DnsOutcome.REFUSED);
+        return answer;
+    }
+
+    Map<DnsOutcome, Long> answers() {
+        return answers.now();
+    }
+
+    private void respond(DnsQuery query, DnsResponse answer, int bytesMax) {
         answer.setRecursionDesired(query.isRecursionDesired());
         if (!query.opCode().equals(DnsOpCode.QUERY)) {
             answer.setCode(DnsResponseCode.NOTIMP);
-            return answer;
+            return;
         }
         if (query.count(DnsSection.QUESTION) != 1) {
             answer.setCode(DnsResponseCode.FORMERR);
-            return answer;
+            return;
         }
         DnsQuestion question = query.recordAt(DnsSection.QUESTION);
         answer.addRecord(DnsSection.QUESTION, question);
@@ -65,14 +80,13 @@ final class Responder {
             answer.addRecord(DnsSection.ADDITIONAL, new Extension(known ? 0 : BAD_VERSION));
             room -= EXTENSION_BYTES;
             if (!known) {
-                return answer;
+                return;
             }
         }
         DnsReply reply = question.dnsClass() == DnsRecord.CLASS_IN
                 ? names.find(question.name(), question.type())
                 : DnsReply.REFUSED;
         fill(answer, reply, room);
-        return answer;
     }
 
     private static @Nullable DnsRecord extension(DnsQuery query) {
@@ -111,7 +125,7 @@ final class Responder {
             if (room < 0) {
                 return -1;
             }
-            answer.addRecord(section, resource.record(ttlSeconds));
+            answer.addRecord(section, new ResourceEncoder.Timed(resource, ttlSeconds));
         }
         return room;
     }

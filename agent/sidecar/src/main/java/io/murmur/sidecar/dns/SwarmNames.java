@@ -1,20 +1,21 @@
 package io.murmur.sidecar.dns;
 
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.service.Instance;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.Services.Search;
 import io.murmur.sidecar.transport.Addresses;
 import io.netty.handler.codec.dns.DnsRecordType;
-import io.netty.handler.codec.dns.DnsResponseCode;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The names below {@code murmur.}, as the agent knows them now:
@@ -24,6 +25,8 @@ import java.util.Set;
  *   <li>{@code ada.member.murmur.}: the address of a live member, by its name or id;
  *   <li>{@code 7f000001.addr.murmur.}: an address by its digits, for the places that SRV names.
  * </ul>
+ *
+ * <p>For one thread.
  */
 final class SwarmNames {
     static final String ZONE = "murmur.";
@@ -31,16 +34,24 @@ final class SwarmNames {
     private static final String SERVICE = "service." + ZONE;
     private static final String MEMBER = "member." + ZONE;
     private static final String ADDRESS = "addr." + ZONE;
-    private static final Set<String> BRANCHES = Set.of(ZONE, SERVICE, MEMBER, ADDRESS);
 
-    /** More do not fit into the longest message. */
-    private static final int ANSWERS_MAX = 500;
+    /** Names with others below them. A resolver that asks label by label gives up if one is denied (RFC 8020). */
+    private static final Set<String> BRANCHES =
+            Set.of(ZONE, SERVICE, "_tcp." + SERVICE, "_udp." + SERVICE, MEMBER, ADDRESS);
 
-    private static final Search HEALTHY = new Search(List.of(), false, true, ANSWERS_MAX);
+    /** Latencies change the order of places without a change in the swarm, so records are made anew after this time. */
+    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final Search ANY = new Search(List.of(), true, false, 1);
 
     private final Node node;
     private final Services services;
+
+    /** Only of services that exist, so questions cannot make it grow. */
+    private final Map<String, ServiceRecords> kept = new HashMap<>();
+
+    private long keptChanges;
+    private long keptNanos;
 
     SwarmNames(Node node, Services services) {
         this.node = node;
@@ -59,12 +70,12 @@ final class SwarmNames {
                     : DnsReply.NO_DATA;
         }
         if (name.endsWith("." + SERVICE)) {
-            return service(asked, head(name, SERVICE), type);
+            return service(head(name, SERVICE), type);
         }
         if (name.endsWith("." + MEMBER)) {
-            return addresses(asked, members(head(name, MEMBER)), type);
+            return addresses(members(head(name, MEMBER)), type);
         }
-        return name.endsWith("." + ADDRESS) ? addresses(asked, digits(head(name, ADDRESS)), type) : DnsReply.NO_NAME;
+        return name.endsWith("." + ADDRESS) ? addresses(digits(head(name, ADDRESS)), type) : DnsReply.NO_NAME;
     }
 
     private static String head(String name, String branch) {
@@ -77,42 +88,41 @@ final class SwarmNames {
                 ZONE, (int) services.changes(), node.config().dns().ttlSeconds());
     }
 
-    private DnsReply service(String asked, String head, DnsRecordType type) {
+    private DnsReply service(String head, DnsRecordType type) {
         boolean inWords = head.startsWith("_") && (head.endsWith("._tcp") || head.endsWith("._udp"));
         String service = inWords ? head.substring(1, head.length() - 5) : head;
-        List<Instance> found = services.find(service, HEALTHY);
-        if (found.isEmpty()) {
-            return services.find(service, ANY).isEmpty() ? DnsReply.NO_NAME : DnsReply.NO_DATA;
+        forgetStale();
+        ServiceRecords records = kept.get(service);
+        if (records == null) {
+            if (services.find(service, ANY).isEmpty()) {
+                return DnsReply.NO_NAME;
+            }
+            records = new ServiceRecords(services.ranks(service));
+            kept.put(service, records);
         }
-        return type.equals(DnsRecordType.SRV)
-                ? places(asked, found)
-                : addresses(
-                        asked, found.stream().map(Instance::address).distinct().toList(), type);
+        return records.reply(type);
     }
 
-    /** Names the places of a service, with their addresses, so that nobody needs to ask for those. */
-    private static DnsReply places(String asked, List<Instance> found) {
-        List<Resource> places = new ArrayList<>();
-        for (Instance one : found) {
-            places.add(Resource.service(asked, places.size() + 1, one.spec().port(), target(one.address())));
+    private void forgetStale() {
+        long changes = services.changes();
+        long now = System.nanoTime();
+        if (changes != keptChanges || now - keptNanos > KEPT_NANOS) {
+            kept.clear();
+            keptChanges = changes;
+            keptNanos = now;
         }
-        List<Resource> addresses = found.stream()
-                .map(Instance::address)
-                .distinct()
-                .map(address -> Resource.address(target(address), address))
-                .toList();
-        return new DnsReply(DnsResponseCode.NOERROR, places, addresses);
     }
 
-    private static String target(InetAddress address) {
+    static String target(InetAddress address) {
         return HexFormat.of().formatHex(address.getAddress()) + "." + ADDRESS;
     }
 
     private List<InetAddress> members(String name) {
         List<InetAddress> found = new ArrayList<>();
+        boolean isId = name.length() == 2 * Long.BYTES && name.chars().allMatch(HexFormat::isHexDigit);
+        long id = isId ? HexFormat.fromHexDigitsToLong(name) : 0;
         node.view().roster().forEach(member -> {
-            boolean named = member.name().equalsIgnoreCase(name)
-                    || HexFormat.of().toHexDigits(member.id()).equals(name);
+            boolean named = member.name().equalsIgnoreCase(name) || (isId && member.id() == id);
             if (named && member.status().live()) {
                 found.add(Addresses.socket(member.address()).getAddress());
             }
@@ -128,14 +138,14 @@ final class SwarmNames {
         }
     }
 
-    private static DnsReply addresses(String asked, List<InetAddress> addresses, DnsRecordType type) {
+    private static DnsReply addresses(List<InetAddress> addresses, DnsRecordType type) {
         if (addresses.isEmpty()) {
             return DnsReply.NO_NAME;
         }
         return DnsReply.of(addresses.stream()
                 .filter(address -> type.equals(DnsRecordType.ANY)
                         || type.equals(address instanceof Inet4Address ? DnsRecordType.A : DnsRecordType.AAAA))
-                .map(address -> Resource.address(asked, address))
+                .map(address -> Resource.address(Resource.ASKED, address))
                 .toList());
     }
 }

@@ -1,17 +1,20 @@
 package io.murmur.sidecar.handler;
 
 import io.murmur.config.HandlerSpec;
+import io.murmur.schema.MurmurAttributes.HandlerOutcome;
+import io.murmur.telemetry.OutcomeCounts;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs one handler's command for one occurrence after another, in their order. A few may wait, and the others are left out. Its
+ * Runs a command for one occurrence after another, in their order. A few may wait, and the others are left out. Its
  * thread ends when there is nothing to do.
  */
 final class HandlerQueue implements AutoCloseable {
@@ -22,35 +25,40 @@ final class HandlerQueue implements AutoCloseable {
 
     private static final int IDLE_SECONDS = 5;
 
-    private final HandlerSpec handler;
     private final ThreadPoolExecutor thread;
+    private final OutcomeCounts<HandlerOutcome> runs;
     private boolean full;
 
-    HandlerQueue(HandlerSpec handler) {
-        this.handler = handler;
+    HandlerQueue(OutcomeCounts<HandlerOutcome> runs) {
+        this.runs = runs;
+
         this.thread = new ThreadPoolExecutor(
                 1,
                 1,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(WAITING_MAX),
-                Thread.ofPlatform().name("murmur-handler").daemon().factory(),
-                this::leaveOut);
+                Thread.ofPlatform().name("murmur-handler").daemon().factory());
         thread.allowCoreThreadTimeOut(true);
     }
 
     /** @param answer takes what the command printed, if it ended well */
-    void add(Occurrence occurrence, Consumer<byte[]> answer) {
-        thread.execute(() -> run(occurrence, answer));
+    void add(HandlerSpec handler, Occurrence occurrence, Consumer<byte[]> answer) {
+        try {
+            thread.execute(() -> run(handler, occurrence, answer));
+        } catch (RejectedExecutionException e) {
+            leaveOut(handler);
+        }
     }
 
-    private synchronized void leaveOut(Runnable run, ThreadPoolExecutor from) {
-        if (!full && !from.isShutdown()) {
+    private synchronized void leaveOut(HandlerSpec handler) {
+        runs.add(HandlerOutcome.DROPPED);
+        if (!full) {
             full = true;
             LOG.log(
                     Level.WARNING,
                     "{0}: {1} occurrences wait for it already, and further ones are left out",
-                    this,
+                    title(handler),
                     WAITING_MAX);
         }
     }
@@ -59,19 +67,22 @@ final class HandlerQueue implements AutoCloseable {
         full = full && !thread.getQueue().isEmpty();
     }
 
-    private void run(Occurrence occurrence, Consumer<byte[]> answer) {
+    private void run(HandlerSpec handler, Occurrence occurrence, Consumer<byte[]> answer) {
         room();
         try {
             CommandRun.Result result = CommandRun.of(handler, occurrence);
             if (result.code() == 0) {
-                LOG.log(Level.DEBUG, "{0} ended with 0{1}", this, words(result));
+                runs.add(HandlerOutcome.SUCCEEDED);
+                LOG.log(Level.DEBUG, "{0} ended with 0{1}", title(handler), words(result));
                 answer.accept(result.output().toArray());
             } else {
+                runs.add(HandlerOutcome.FAILED);
                 String end = result.late() ? "took longer than " + handler.within() : "ended with " + result.code();
-                LOG.log(Level.WARNING, "{0} {1}{2}", this, end, words(result));
+                LOG.log(Level.WARNING, "{0} {1}{2}", title(handler), end, words(result));
             }
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "{0} does not start: {1}", this, e.getMessage());
+            runs.add(HandlerOutcome.FAILED);
+            LOG.log(Level.WARNING, "{0} does not start: {1}", title(handler), e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -93,8 +104,7 @@ final class HandlerQueue implements AutoCloseable {
         thread.shutdownNow();
     }
 
-    @Override
-    public String toString() {
+    private static String title(HandlerSpec handler) {
         String name = handler.name().isEmpty() ? "" : " " + handler.name();
         return "the handler on " + handler.on().word() + name + " ("
                 + handler.run().getFirst() + ")";

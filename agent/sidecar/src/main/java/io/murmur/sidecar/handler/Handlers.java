@@ -9,12 +9,15 @@ import io.murmur.protocol.event.Inquiry;
 import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.pattern.Pattern;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
+import io.murmur.schema.MurmurAttributes.HandlerOutcome;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
+import io.murmur.telemetry.OutcomeCounts;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -33,23 +36,49 @@ public final class Handlers implements Observer, AutoCloseable {
     /** An agent that joins learns of members for so long that were there before it. */
     private static final long MEETING_NANOS = 1_000_000_000;
 
-    private final Map<HandlerSpec, HandlerQueue> queues = new HashMap<>();
+    private final Map<Lane, HandlerQueue> queues = new HashMap<>();
     private @Nullable Long readyNanos;
     private long leader;
+    private @Nullable ElectionEvent earlyElection;
+    private final OutcomeCounts<HandlerOutcome> runs = new OutcomeCounts<>(HandlerOutcome.class);
     private final OwnAnswers answers = new OwnAnswers();
     private volatile @Nullable Node node;
     private volatile @Nullable EventInbox inbox;
     private boolean closed;
 
     /**
+     * Names a queue. Handlers of the swarm's own changes share one if they have the same command, so that a script never hears of a
+     * member's return before its death.
+     *
+     * @param alone a handler of events or queries, which has a queue to itself
+     */
+    private record Lane(List<String> run, @Nullable HandlerSpec alone) {
+        static Lane of(HandlerSpec handler) {
+            return new Lane(handler.run(), handler.on().named() ? handler : null);
+        }
+    }
+
+    /**
      * Begins to wake handlers.
      *
      * @param events tells which events are for the agent
      */
-    public void begin(Node begun, EventInbox events) {
+    public synchronized void begin(Node begun, EventInbox events) {
         inbox = events;
         node = begun;
+        begun.patterns().follows(this::pattern);
+        // the agent runs already, so it may be in trouble or have a leader by now
+        List<Troubles.Report> early = List.copyOf(begun.troubles().now());
         begun.troubles().listen(this::trouble);
+        early.forEach(report -> trouble(report, true));
+        if (earlyElection != null) {
+            elected(earlyElection);
+        }
+    }
+
+    /** Counts how the commands have ended. An agent without handlers has no counts. */
+    public Map<HandlerOutcome, Long> runs() {
+        return wanted().isEmpty() ? Map.of() : runs.now();
     }
 
     private List<HandlerSpec> wanted() {
@@ -88,13 +117,17 @@ public final class Handlers implements Observer, AutoCloseable {
     private static @Nullable Occasion changed(Status before, Member member) {
         return switch (member.status()) {
             case SUSPECT -> null;
-            case DEAD -> Occasion.MEMBER_DEAD;
-            case LEFT -> Occasion.MEMBER_LEFT;
+            case DEAD -> before == Status.DEAD ? null : Occasion.MEMBER_DEAD;
+            case LEFT -> before == Status.LEFT ? null : Occasion.MEMBER_LEFT;
             case ALIVE -> before.live() ? null : Occasion.MEMBER_RETURNED;
         };
     }
 
-    private void elected(ElectionEvent election) {
+    private synchronized void elected(ElectionEvent election) {
+        if (node == null
+                && (election instanceof ElectionEvent.BecameLeader || election instanceof ElectionEvent.Followed)) {
+            earlyElection = election;
+        }
         switch (election) {
             case ElectionEvent.BecameLeader(long term, long _) -> leader(term, null);
             case ElectionEvent.Followed(long term, long leader) -> leader(term, leader);
@@ -127,6 +160,14 @@ public final class Handlers implements Observer, AutoCloseable {
         facts.put("trouble", report.trouble().name().toLowerCase(Locale.ROOT));
         facts.put("reason", report.reason());
         wake(Occurrence.of(begins ? Occasion.TROUBLE : Occasion.TROUBLE_ENDED, facts));
+    }
+
+    private void pattern(Pattern pattern) {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("pattern", pattern.kind().word());
+        facts.put("subject", pattern.subject());
+        facts.put("agents", Integer.toString(pattern.agents()));
+        wake(Occurrence.of(Occasion.PATTERN, facts));
     }
 
     private void entry(Entry entry) {
@@ -172,9 +213,10 @@ public final class Handlers implements Observer, AutoCloseable {
 
     private synchronized void wake(Occurrence occurrence, Consumer<byte[]> answer) {
         List<HandlerSpec> now = wanted();
-        if (!queues.keySet().stream().allMatch(now::contains)) { // the configuration has changed
+        List<Lane> lanes = now.stream().map(Lane::of).toList();
+        if (!lanes.containsAll(queues.keySet())) { // the configuration has changed
             queues.entrySet().removeIf(queue -> {
-                boolean ends = !now.contains(queue.getKey());
+                boolean ends = !lanes.contains(queue.getKey());
                 if (ends) {
                     queue.getValue().close();
                 }
@@ -183,7 +225,8 @@ public final class Handlers implements Observer, AutoCloseable {
         }
         for (HandlerSpec handler : now) {
             if (!closed && occurrence.wakes(handler)) {
-                queues.computeIfAbsent(handler, HandlerQueue::new).add(occurrence, answer);
+                queues.computeIfAbsent(Lane.of(handler), _ -> new HandlerQueue(runs))
+                        .add(handler, occurrence, answer);
             }
         }
     }

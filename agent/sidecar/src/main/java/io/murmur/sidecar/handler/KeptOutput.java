@@ -9,8 +9,8 @@ final class KeptOutput implements Runnable {
     /** The most bytes that are kept. */
     static final int BYTES_MAX = 4_096;
 
-    /** What a command leaves running may hold its output open, and nobody waits for that. */
-    private static final long PATIENCE_MILLIS = 100;
+    /** What a command leaves running may hold its output open, so the wait for its end has a limit. */
+    private static final long PATIENCE_MILLIS = 500;
 
     private final InputStream from;
     private final Thread reading =

@@ -8,6 +8,7 @@ import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -22,7 +23,7 @@ public final class PatternWatch implements Observer {
     private final InstantSource clock;
     private final SwarmPatterns patterns;
     private volatile IntSupplier live = () -> 1;
-    private volatile Consumer<Pattern> follower = pattern -> {};
+    private final List<Consumer<Pattern>> followers = new CopyOnWriteArrayList<>();
     private volatile List<Current> current = List.of();
 
     PatternWatch(LongSupplier nanos, InstantSource clock) {
@@ -51,7 +52,7 @@ public final class PatternWatch implements Observer {
 
     /** Has somebody told of each pattern that begins, on the agent's loop. */
     public void follows(Consumer<Pattern> by) {
-        follower = by;
+        followers.add(by);
     }
 
     /** Returns the patterns that last. Any thread may call this. */
@@ -68,7 +69,7 @@ public final class PatternWatch implements Observer {
         current = Stream.concat(current.stream(), Stream.of(new Current(pattern, clock.instant())))
                 .toList();
         LOG.log(Level.INFO, words(pattern));
-        follower.accept(pattern);
+        followers.forEach(follower -> follower.accept(pattern));
     }
 
     private void ended(Pattern pattern) {

@@ -1,14 +1,18 @@
 package io.murmur.sidecar.run;
 
+import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.choice.AgentCondition;
+import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.MachineLoad;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.NetworkWatch.Answered;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.service.OwnLifetime;
 import java.util.concurrent.CompletableFuture;
 
 /** Tells the swarm how busy the agent's machine is and how soon others answer it, if the configuration says so. */
@@ -35,8 +39,11 @@ final class ConditionEntry {
             return;
         }
         AgentCondition now = AgentCondition.of(Math.max(0, MachineLoad.now()), latencyNanos());
-        if (now.isNews(held == null ? null : AgentCondition.read(held))) {
-            writing = node.put(key, now.encode(), Scope.SWARM);
+        Lifetime lifetime = OwnLifetime.ofFact(node.config());
+        if (held == null || now.isNews(AgentCondition.read(held)) || OwnLifetime.needsRenewal(node, held, lifetime)) {
+            EntryDraft.Value value = new EntryDraft.Value(Bytes.of(now.encode()));
+            writing = node.write(
+                    new EntryDraft(Bytes.of(key), value, Scope.SWARM, lifetime), Condition.NONE, Creation.UNTRACED);
         }
     }
 

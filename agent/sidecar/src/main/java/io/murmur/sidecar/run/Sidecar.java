@@ -134,6 +134,7 @@ public final class Sidecar implements AutoCloseable {
             dns = config.dns().bind().isEmpty() ? null : new DnsServer(node, operations.services());
             Servers servers = Servers.start(node, feed, operations, version, requests);
             if (signals != null) {
+                signals.serves(operations.services(), handlers, dns);
                 signals.begin(node);
             }
             sidecar = new Sidecar(loop, node, servers, operations, signals, dns, handlers);
@@ -169,7 +170,7 @@ public final class Sidecar implements AutoCloseable {
                 LOG.log(Logger.Level.ERROR, "a look at the agent failed, and will be tried again", e);
             }
         };
-        var _ = watch.scheduleAtFixedRate(guarded, seconds, seconds, TimeUnit.SECONDS);
+        var _ = watch.scheduleAtFixedRate(guarded, 1, seconds, TimeUnit.SECONDS);
     }
 
     /** An agent that may vote leaves a request for its authority beside its store. An agent without a store cannot be a voter. */

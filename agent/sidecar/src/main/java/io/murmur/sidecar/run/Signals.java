@@ -6,6 +6,8 @@ import io.murmur.config.TelemetryKnobs;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
+import io.murmur.sidecar.dns.DnsServer;
+import io.murmur.sidecar.handler.Handlers;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Node;
@@ -13,7 +15,9 @@ import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.node.PatternWatch;
 import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.security.Opening;
+import io.murmur.sidecar.service.Services;
 import io.murmur.telemetry.AgentResource;
+import io.murmur.telemetry.ApplicationCounts;
 import io.murmur.telemetry.CollectorNames;
 import io.murmur.telemetry.ExportSettings;
 import io.murmur.telemetry.FollowSettings;
@@ -129,6 +133,12 @@ final class Signals implements Observer, AutoCloseable {
     /** Begins to tell for how long the agent still has a passport. */
     void passport(LongSupplier secondsLeft) {
         telemetry.passport(secondsLeft);
+    }
+
+    /** Begins to tell what the agent does for applications. */
+    void serves(Services services, Handlers handlers, @Nullable DnsServer dns) {
+        telemetry.serves(() ->
+                new ApplicationCounts(services.health(), handlers.runs(), dns == null ? Map.of() : dns.answers()));
     }
 
     private static Set<AgentTrouble> kinds(Troubles troubles) {

@@ -1,7 +1,9 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.config.Tags;
+import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Kind;
 import io.murmur.protocol.state.OwnedName;
@@ -11,28 +13,35 @@ import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.node.Observer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services and tags that the agents of the swarm tell, each agent in entries that only it can write. Agents that are gone
- * are still in here. For any thread.
+ * The services, tags and loads that the agents of the swarm tell, each agent in entries that only it can write. Agents that are gone
+ * stay in here until their entries are deleted. For any thread.
  */
 public final class Catalogue implements Observer {
     static final String TAGS = OwnedName.RESERVED + "tags";
-    private static final String SERVICE = OwnedName.RESERVED + "service/";
+    static final String SERVICE = OwnedName.RESERVED + "service/";
 
+    private static final String CONDITION = AgentCondition.NAME;
     static final String ABSENT = OwnedName.RESERVED + "absent";
 
     private final Map<Place, Told> told = new HashMap<>();
     private final Map<String, Map<Place, Instance>> services = new TreeMap<>();
     /** Since when agents of other groups are dead, as versions. */
     private final Map<Long, Long> absent = new HashMap<>();
+
+    /** Kept here because finding them in the state takes as long as the state is large. */
+    private final Map<Long, AgentCondition> conditions = new ConcurrentHashMap<>();
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     /** Deletions are remembered until then, because the restored state may still have what was deleted. */
@@ -47,15 +56,20 @@ public final class Catalogue implements Observer {
     /**
      * What an entry says; all are null if it was deleted, or makes no sense.
      *
+     * @param key the entry's place in the state
+     * @param learnt how many changes had been shown when the entry came
      * @param absent the ids of dead members of the writer's group
      */
     private record Told(
+            Hash key,
+            long learnt,
             long version,
             @Nullable Instance service,
             @Nullable Tags tags,
+            @Nullable AgentCondition condition,
             @Nullable Set<Long> absent) {
         boolean saysNothing() {
-            return service == null && tags == null && absent == null;
+            return service == null && tags == null && condition == null && absent == null;
         }
     }
 
@@ -108,7 +122,7 @@ public final class Catalogue implements Observer {
         OwnedName owned = entry.scope() == Scope.SWARM ? OwnedName.read(entry.keyBytes()) : null;
         if (owned != null && owned.isReserved() && owned.writers().size() == 1) {
             String name = new String(owned.name(), StandardCharsets.UTF_8);
-            if (name.equals(TAGS) || name.equals(ABSENT) || name.startsWith(SERVICE)) {
+            if (name.equals(TAGS) || name.equals(CONDITION) || name.equals(ABSENT) || name.startsWith(SERVICE)) {
                 learn(new Place(entry.owner(), name), entry);
             }
         }
@@ -119,26 +133,54 @@ public final class Catalogue implements Observer {
         if (before != null && before.version >= entry.version()) {
             return; // what was restored is read while newer entries arrive
         }
-        Told now = read(place, entry.version(), entry.kind() == Kind.INLINE ? entry.value() : new byte[0]);
+        Told now = read(place, entry);
         if (now.saysNothing() && restored) {
             told.remove(place);
         } else {
             told.put(place, now);
         }
         list(place, before == null ? null : before.service, now.service);
+        note(place, now.condition);
         if (place.name.equals(ABSENT)) {
             countAbsent();
         }
         changed = true;
     }
 
-    private static Told read(Place place, long version, byte[] value) {
-        Facts facts = Facts.read(value);
+    private Told read(Place place, Entry entry) {
+        long version = entry.version();
+        byte[] value = entry.kind() == Kind.INLINE ? entry.value() : new byte[0];
+        Facts facts = place.name.equals(CONDITION) ? null : Facts.read(value);
         return new Told(
+                entry.key(),
+                changes,
                 version,
                 service(place, version, value),
                 place.name.equals(TAGS) && facts != null ? facts.tags() : null,
+                AgentCondition.read(entry),
                 place.name.equals(ABSENT) && facts != null ? Absences.read(facts) : null);
+    }
+
+    /**
+     * Forgets what the state no longer holds. An agent deletes entries that have ended without an event.
+     *
+     * @param shown returns the state that readers see; entries that came after it are kept
+     */
+    synchronized void sweep(Supplier<State> shown) {
+        State state = shown.get();
+        boolean swept = told.entrySet().removeIf(one -> {
+            Entry held = state.get(one.getValue().key);
+            boolean gone = one.getValue().learnt < changes && (held == null || held.isTombstone());
+            if (gone) {
+                list(one.getKey(), one.getValue().service, null);
+                note(one.getKey(), null);
+            }
+            return gone;
+        });
+        if (swept) {
+            countAbsent();
+            changed = true;
+        }
     }
 
     private void list(Place place, @Nullable Instance before, @Nullable Instance now) {
@@ -150,6 +192,14 @@ public final class Catalogue implements Observer {
         }
         if (now != null) {
             services.computeIfAbsent(now.spec().name(), _ -> new HashMap<>()).put(place, now);
+        }
+    }
+
+    private void note(Place place, @Nullable AgentCondition condition) {
+        if (condition != null) {
+            conditions.put(place.owner, condition);
+        } else if (place.name.equals(CONDITION)) {
+            conditions.remove(place.owner);
         }
     }
 
@@ -205,7 +255,13 @@ public final class Catalogue implements Observer {
         return one == null || one.absent == null ? null : Map.entry(one.version, one.absent);
     }
 
-    synchronized Tags tags(long agent) {
+    /** Returns the load and latency that agents have told, by their ids. The map follows changes. */
+    public Map<Long, AgentCondition> conditions() {
+        return Collections.unmodifiableMap(conditions);
+    }
+
+    /** Returns the tags that an agent has told. */
+    public synchronized Tags tags(long agent) {
         Told one = told.get(new Place(agent, TAGS));
         return one == null || one.tags == null ? Tags.NONE : one.tags;
     }

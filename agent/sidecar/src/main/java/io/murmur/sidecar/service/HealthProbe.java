@@ -26,9 +26,9 @@ final class HealthProbe {
         FutureTask<CheckResult> task = new FutureTask<>(() -> verdict(service));
         Thread.ofVirtual().name("murmur-check").start(task);
         try {
-            return task.get(check.within().nanos(), TimeUnit.NANOSECONDS);
+            return task.get(check.limit().nanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            return CheckResult.no("took longer than " + check.within());
+            return CheckResult.no("took longer than " + check.limit());
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             return CheckResult.no(reason(cause == null ? e : cause));
@@ -59,7 +59,7 @@ final class HealthProbe {
                 instanceof HttpURLConnection connection)) {
             return CheckResult.no("no address of HTTP");
         }
-        int millis = (int) Math.max(1, check.within().nanos() / 1_000_000);
+        int millis = (int) Math.max(1, check.limit().nanos() / 1_000_000);
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(millis);
         connection.setReadTimeout(millis);
@@ -77,7 +77,7 @@ final class HealthProbe {
         HostPort place = HostPort.parse(check.tcp());
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(place.host(), place.port()), (int)
-                    Math.max(1, check.within().nanos() / 1_000_000));
+                    Math.max(1, check.limit().nanos() / 1_000_000));
             return CheckResult.HEALTHY;
         }
     }
@@ -88,6 +88,8 @@ final class HealthProbe {
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
+        // the agent's own settings may hold keys and tokens
+        builder.environment().keySet().removeIf(variable -> variable.startsWith("MURMUR_"));
         builder.environment()
                 .putAll(Map.of(
                         "MURMUR_SERVICE",

@@ -3,13 +3,13 @@ package io.murmur.sidecar.service;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.node.NetworkWatch;
 import io.murmur.sidecar.node.Node;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +20,9 @@ final class Nearness {
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** Agents that answer within this time are equally near. The next classes are four times as far each. */
     private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private static final Comparator<Instance> BY_ID = Comparator.comparingLong(Instance::owner)
+            .thenComparing(one -> one.spec().ownId());
 
     private final Node node;
     private volatile Measured measured = new Measured(Long.MIN_VALUE, Map.of());
@@ -43,26 +46,19 @@ final class Nearness {
         }
     }
 
-    private record Placed(Instance instance, Distance distance, long turn) {}
-
-    /**
-     * Returns the nearest ones first.
-     *
-     * @param shuffled whether those that are equally near come in a random order, and not always in the same
-     */
-    Stream<Instance> order(List<Instance> instances, boolean shuffled) {
+    /** Returns new lists of those that are equally near, the nearest first. Each list has the same order every time. */
+    List<List<Instance>> ranks(List<Instance> instances) {
         Map<Long, Long> nanos = measured();
         Zone here = new Zone(node.config().agent().zone());
         long self = node.self().id();
-        return instances.stream()
-                .map(one -> new Placed(
-                        one,
-                        new Distance(one.owner() != self, -here.shared(one.zone()), time(nanos.get(one.owner()))),
-                        shuffled ? ThreadLocalRandom.current().nextLong() : one.owner()))
-                .sorted(Comparator.comparing(Placed::distance)
-                        .thenComparingLong(Placed::turn)
-                        .thenComparing(one -> one.instance.spec().ownId()))
-                .map(Placed::instance);
+        Map<Distance, List<Instance>> ranks = new TreeMap<>();
+        for (Instance one : instances) {
+            Distance distance =
+                    new Distance(one.owner() != self, -here.shared(one.zone()), time(nanos.get(one.owner())));
+            ranks.computeIfAbsent(distance, _ -> new ArrayList<>()).add(one);
+        }
+        ranks.values().forEach(rank -> rank.sort(BY_ID));
+        return List.copyOf(ranks.values());
     }
 
     private static int time(@Nullable Long nanos) {

@@ -43,7 +43,9 @@ final class OwnEntries {
         boolean quiet = before == null || before.writing.isDone();
         boolean said = held == null
                 ? value == null
-                : value != null && Bytes.of(held.value()).equals(value);
+                : value != null
+                        && Bytes.of(held.value()).equals(value)
+                        && !OwnLifetime.needsRenewal(node, held, lifetime(name));
         if (quiet && said) {
             keep(name, value, CompletableFuture.completedFuture(null));
             return CompletableFuture.completedFuture(null);
@@ -55,19 +57,17 @@ final class OwnEntries {
         CompletableFuture<Outcome> writing = value == null
                 ? node.delete(key, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                 : node.write(
-                        new EntryDraft(Bytes.of(key), new EntryDraft.Value(value), Scope.SWARM, lifetime()),
+                        new EntryDraft(Bytes.of(key), new EntryDraft.Value(value), Scope.SWARM, lifetime(name)),
                         Condition.NONE,
                         Creation.UNTRACED);
         keep(name, value, writing);
         return writing.<@Nullable Outcome>thenApply(outcome -> outcome);
     }
 
-    /**
-     * An agent that is gone for good can delete nothing, so its entries end with it. In a tree agents know only members of their own
-     * group, and entries of the whole swarm cannot do that.
-     */
-    private Lifetime lifetime() {
-        return node.config().hierarchical() ? Lifetime.FOREVER : new Lifetime(0, true);
+    private Lifetime lifetime(String name) {
+        return name.startsWith(Catalogue.SERVICE)
+                ? OwnLifetime.ofService(node.config())
+                : OwnLifetime.ofFact(node.config());
     }
 
     private void keep(String name, @Nullable Bytes value, CompletableFuture<?> writing) {
@@ -87,7 +87,7 @@ final class OwnEntries {
         });
     }
 
-    /** Writes again what was refused, or deleted by mistake. */
+    /** Writes again what was refused, was deleted by mistake, or is about to end. */
     synchronized void look() {
         Map.copyOf(wishes).forEach((name, wish) -> {
             if (wish.writing.isDone()) {

@@ -3,16 +3,19 @@ package io.murmur.sidecar.service;
 import io.murmur.config.ServiceKnobs;
 import io.murmur.config.ServiceSpec;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.ServiceRefusal.Reason;
 import io.murmur.sidecar.transport.Addresses;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +24,18 @@ import org.jspecify.annotations.Nullable;
  * the first check. For any thread.
  */
 final class OwnServices implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(OwnServices.class.getName());
+
     /** A first check may keep others from hearing of a service for so long. */
     private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final CheckResult UNCHECKED = CheckResult.no("not checked yet");
     private static final CheckResult LEFT = CheckResult.no("the agent has left");
 
     private final Node node;
     private final OwnEntries entries;
     private final Map<String, Own> services = new LinkedHashMap<>();
-    private @Nullable ScheduledExecutorService timer;
+    private @Nullable ScheduledThreadPoolExecutor timer;
 
     OwnServices(Node node, OwnEntries entries) {
         this.node = node;
@@ -49,6 +55,23 @@ final class OwnServices implements AutoCloseable {
             this.kept = kept;
         }
 
+        private boolean isProbed() {
+            return !spec.check().host().isEmpty() || !spec.check().command().isEmpty();
+        }
+
+        /** Returns whether the swarm hears of the service before its first check has ended. */
+        private boolean isSlow() {
+            return isProbed() && spec.check().limit().nanos() > FIRST_NANOS;
+        }
+
+        private void answer(@Nullable Outcome outcome, @Nullable Throwable failure) {
+            if (failure == null) {
+                told.complete(outcome);
+            } else {
+                told.completeExceptionally(failure);
+            }
+        }
+
         private void end() {
             if (checks != null) {
                 checks.cancel(false);
@@ -57,17 +80,32 @@ final class OwnServices implements AutoCloseable {
     }
 
     /**
-     * Registers a service, in place of an earlier one with its name and id.
+     * Registers an application's service, in place of an earlier one with its name and id. A refused write changes nothing.
      *
-     * @param kept whether to go on with it after a restart
      * @return the outcome of the write that tells it, after the first check; null if the swarm knows it already
      */
-    synchronized CompletableFuture<@Nullable Outcome> register(ServiceSpec service, boolean kept)
-            throws ServiceRefusal {
+    synchronized CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws ServiceRefusal {
         if (!services.containsKey(service.label()) && !hasRoom()) {
             throw new ServiceRefusal(Reason.MANY, "an agent has up to " + ServiceKnobs.SERVICES_MAX + " services");
         }
-        return add(service, kept);
+        Own before = services.get(service.label());
+        Own own = add(service, true);
+        return own.told.whenComplete((outcome, failure) -> {
+            if (failure != null || outcome instanceof Outcome.Refused) {
+                undo(own, before);
+            }
+        });
+    }
+
+    private synchronized void undo(Own refused, @Nullable Own before) {
+        if (services.get(refused.spec.label()) != refused) {
+            return;
+        }
+        if (before == null) {
+            var _ = deregister(refused.spec.label());
+        } else {
+            var _ = add(before.spec, true);
+        }
     }
 
     synchronized boolean hasRoom() {
@@ -75,15 +113,34 @@ final class OwnServices implements AutoCloseable {
     }
 
     /** Registers a service even if there are many: a configuration is limited by itself. */
-    synchronized CompletableFuture<@Nullable Outcome> add(ServiceSpec service, boolean kept) {
-        Own before = services.get(service.label());
+    private Own add(ServiceSpec service, boolean kept) {
+        Own own = new Own(addressed(service), kept);
+        Own before = services.put(service.label(), own);
         if (before != null) {
             before.end();
+            var _ = own.told.whenComplete(before::answer); // its request may still wait for the first check
         }
-        Own own = new Own(addressed(service), kept);
-        services.put(service.label(), own);
+        if (before != null && before.health != null && before.spec.check().equals(service.check()) && own.isSlow()) {
+            own.health = before.health; // an application that registers again must not drop out of lookups
+            var _ = tell(own, before.health);
+        }
         begin(own);
-        return own.told;
+        return own;
+    }
+
+    /** Goes on with a service after a restart. A restart of the agent is no heartbeat of an application that was silent. */
+    synchronized void resume(Instance last) {
+        if (!last.health().equals(silence(last.spec()))) {
+            var _ = add(last.spec(), true);
+            return;
+        }
+        Own own = new Own(last.spec(), true);
+        services.put(own.spec.label(), own);
+        found(own, last.health());
+    }
+
+    private static CheckResult silence(ServiceSpec service) {
+        return CheckResult.no("no heartbeat for " + service.check().ttl());
     }
 
     private ServiceSpec addressed(ServiceSpec service) {
@@ -94,14 +151,12 @@ final class OwnServices implements AutoCloseable {
     }
 
     private void begin(Own own) {
-        boolean checked = !own.spec.check().host().isEmpty()
-                || !own.spec.check().command().isEmpty();
-        if (!checked) {
+        if (!own.isProbed()) {
             beat(own);
             return;
         }
-        if (own.spec.check().within().nanos() > FIRST_NANOS) {
-            found(own, CheckResult.no("not checked yet"));
+        if (own.isSlow() && own.health == null) {
+            found(own, UNCHECKED);
         }
         own.checks = timer().scheduleAtFixedRate(
                         () -> Thread.ofVirtual().start(() -> check(own)),
@@ -112,8 +167,9 @@ final class OwnServices implements AutoCloseable {
 
     private ScheduledExecutorService timer() {
         if (timer == null) {
-            timer = Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofVirtual().name("murmur-checks").factory());
+            timer = new ScheduledThreadPoolExecutor(
+                    1, Thread.ofVirtual().name("murmur-checks").factory());
+            timer.setRemoveOnCancelPolicy(true); // each heartbeat cancels a timer of up to a day
         }
         return timer;
     }
@@ -132,8 +188,7 @@ final class OwnServices implements AutoCloseable {
         found(own, CheckResult.HEALTHY);
         long ttl = own.spec.check().ttl().nanos();
         if (ttl > 0) {
-            CheckResult silent =
-                    CheckResult.no("no heartbeat for " + own.spec.check().ttl());
+            CheckResult silent = silence(own.spec);
             own.checks = timer().schedule(() -> found(own, silent), ttl, TimeUnit.NANOSECONDS);
         }
     }
@@ -143,24 +198,34 @@ final class OwnServices implements AutoCloseable {
         if (services.get(own.spec.label()) != own) {
             return; // another one has taken its place
         }
-        boolean same = own.health != null && own.health.healthy() == verdict.healthy();
-        if (!same) {
-            own.health = verdict;
-            var _ = tell(own, verdict);
+        CheckResult last = UNCHECKED.equals(own.health) ? null : own.health;
+        if (last != null && last.healthy() == verdict.healthy()) {
+            return;
         }
+        if (!verdict.healthy() && !verdict.equals(UNCHECKED)) {
+            LOG.log(Level.WARNING, "the service {0} is not healthy: {1}", own.spec.label(), verdict.reason());
+        } else if (last != null) {
+            LOG.log(Level.INFO, "the service {0} is healthy again", own.spec.label());
+        }
+        own.health = verdict;
+        var _ = tell(own, verdict);
+    }
+
+    /** Counts the services by their health. An agent without services has no counts. */
+    synchronized Map<ServiceHealth, Long> health() {
+        long healthy = services.values().stream()
+                .filter(own -> own.health != null && own.health.healthy())
+                .count();
+        return services.isEmpty()
+                ? Map.of()
+                : Map.of(ServiceHealth.HEALTHY, healthy, ServiceHealth.UNHEALTHY, services.size() - healthy);
     }
 
     private CompletableFuture<@Nullable Outcome> tell(Own own, CheckResult verdict) {
         Instance instance =
                 new Instance(node.self().id(), node.self().name(), node.self().zone(), own.spec, own.kept, verdict, 0);
         return entries.say(Catalogue.name(own.spec.name(), own.spec.ownId()), instance.encode())
-                .whenComplete((outcome, failure) -> {
-                    if (failure == null) {
-                        own.told.complete(outcome);
-                    } else {
-                        own.told.completeExceptionally(failure);
-                    }
-                });
+                .whenComplete(own::answer);
     }
 
     /**
@@ -184,6 +249,7 @@ final class OwnServices implements AutoCloseable {
             return null;
         }
         own.end();
+        own.told.complete(null);
         return entries.say(Catalogue.name(own.spec.name(), own.spec.ownId()), null);
     }
 
@@ -191,13 +257,12 @@ final class OwnServices implements AutoCloseable {
     void farewell() {
         List<CompletableFuture<@Nullable Outcome>> writes;
         synchronized (this) {
+            services.values().forEach(Own::end);
             writes = services.values().stream()
-                    .map(own -> {
-                        own.end();
-                        own.health = LEFT;
-                        return tell(own, LEFT);
-                    })
+                    .filter(own -> own.health != null && own.health.healthy())
+                    .map(own -> tell(own, LEFT))
                     .toList();
+            services.clear(); // a check that is under way must not bring its service back
         }
         CompletableFuture.allOf(writes.toArray(new CompletableFuture<?>[0]))
                 .exceptionally(refused -> null)

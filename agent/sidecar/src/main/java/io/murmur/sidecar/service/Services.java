@@ -6,14 +6,18 @@ import io.murmur.config.IpLiteral;
 import io.murmur.config.ServiceSpec;
 import io.murmur.config.Tags;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.ServiceRefusal.Reason;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +29,9 @@ public final class Services implements AutoCloseable {
     /** The service by which Prometheus finds the agents. */
     public static final String AGENTS = "murmur-agent";
 
+    /** A sweep reads the whole catalogue, so only one of so many looks makes it. */
+    private static final int LOOKS_PER_SWEEP = 5;
+
     private final Node node;
     private final Catalogue catalogue;
     private final Nearness nearness;
@@ -33,6 +40,7 @@ public final class Services implements AutoCloseable {
     private final Absences absences;
     private @Nullable Config followed;
     private Tags tags = Tags.NONE;
+    private long looks;
 
     /**
      * Begins to serve an agent.
@@ -70,11 +78,27 @@ public final class Services implements AutoCloseable {
 
     /** Returns where a service is, the nearest first. */
     public List<Instance> find(String service, Search search) {
+        List<Instance> found = new ArrayList<>();
+        for (List<Instance> rank : ranks(service, search.where, search.sick)) {
+            if (search.shuffled) {
+                Collections.shuffle(rank, ThreadLocalRandom.current());
+            }
+            found.addAll(rank);
+        }
+        return found.stream().limit(search.limit).toList();
+    }
+
+    /** Returns where a service is healthy, as lists of places that are equally near. The nearest come first. */
+    public List<List<Instance>> ranks(String service) {
+        return ranks(service, List.of(), false);
+    }
+
+    private List<List<Instance>> ranks(String service, List<Where> where, boolean sick) {
         List<Instance> found = new ArrayList<>(catalogue.instances(service));
         found.removeIf(one -> !lives(one)
-                || !(one.healthy() || search.sick)
-                || !Where.all(search.where, one.spec().tags(), catalogue.tags(one.owner())));
-        return nearness.order(found, search.shuffled).limit(search.limit).toList();
+                || !(one.healthy() || sick)
+                || !Where.all(where, one.spec().tags(), catalogue.tags(one.owner())));
+        return nearness.ranks(found);
     }
 
     private boolean lives(Instance instance) {
@@ -85,6 +109,11 @@ public final class Services implements AutoCloseable {
                 || (status == Status.LEFT
                         && node.config().hierarchical()
                         && !catalogue.isAbsent(instance.owner(), instance.version()));
+    }
+
+    /** Returns the load and latency that agents have told, by their ids. */
+    public Map<Long, AgentCondition> conditions() {
+        return catalogue.conditions();
     }
 
     /** Returns the tags that an agent has told. */
@@ -119,11 +148,7 @@ public final class Services implements AutoCloseable {
             throw new ServiceRefusal(Reason.REACH, refusal);
         }
         refuseFromFile(service.label());
-        return own.register(service, true).whenComplete((outcome, failure) -> {
-            if (failure != null || outcome instanceof Outcome.Refused) {
-                var _ = own.deregister(service.label()); // the application is told that there is none
-            }
-        });
+        return own.register(service);
     }
 
     /**
@@ -153,6 +178,11 @@ public final class Services implements AutoCloseable {
         return catalogue.of(node.self().id());
     }
 
+    /** Counts the agent's services by their health. */
+    public Map<ServiceHealth, Long> health() {
+        return own.health();
+    }
+
     /** Changes the agent's tags until it starts again, or reads other ones. */
     public synchronized CompletableFuture<@Nullable Outcome> retag(UnaryOperator<Tags> change) {
         Tags next = change.apply(tags);
@@ -173,6 +203,9 @@ public final class Services implements AutoCloseable {
             followed = now;
         }
         entries.look();
+        if (looks++ % LOOKS_PER_SWEEP == 0) {
+            catalogue.sweep(() -> node.view().state());
+        }
         if (now.hierarchical()) {
             absences.look();
         }
@@ -201,7 +234,7 @@ public final class Services implements AutoCloseable {
         Reach reach = Reach.of(node.config().services().reach());
         for (Instance last : own()) {
             if (last.kept() && reach.refusal(last.spec().check()) == null && own.hasRoom()) {
-                var _ = own.add(last.spec(), true);
+                own.resume(last);
             } else if (!labels.contains(last.spec().label())) {
                 var _ = entries.say(
                         Catalogue.name(last.spec().name(), last.spec().ownId()), null);

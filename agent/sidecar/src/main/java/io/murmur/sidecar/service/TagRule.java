@@ -4,15 +4,13 @@ import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.event.EventInbox;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.node.Node;
-import java.util.Arrays;
 
 /** Says whether the tags that members tell fulfil conditions with commas between. A value of a tag has no commas. */
 public record TagRule(Services services) implements Audience.Tags {
     @Override
     public boolean match(Member member, String where) {
         try {
-            return Where.all(
-                    Arrays.stream(where.split(",", -1)).map(Where::parse).toList(), services.tags(member.id()));
+            return Where.all(Where.parseAll(where), services.tags(member.id()));
         } catch (IllegalArgumentException e) {
             return false; // another agent sent what this one cannot read
         }

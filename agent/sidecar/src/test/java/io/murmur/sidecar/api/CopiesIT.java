@@ -7,6 +7,7 @@ import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.api.Documents.EntryDocument;
 import io.murmur.sidecar.api.Documents.MembersDocument;
+import io.murmur.sidecar.run.Eventually;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
@@ -43,9 +44,8 @@ class CopiesIT {
             swarm.add(Sidecar.start(config, keyring, "test", List.of()));
         }
         Requests api = Requests.to(swarm.getFirst());
-        while (Json.read(api.get("/v1/members").body(), MembersDocument.class).live() < 3) {
-            Thread.onSpinWait();
-        }
+        Eventually.until(() ->
+                Json.read(api.get("/v1/members").body(), MembersDocument.class).live() >= 3);
         for (int length : new int[] {1, 10_000, 100_000}) {
             String path = "/v1/entries/copied-" + length;
             HttpResponse<String> written = api.put(path + "?copies=3&within=30s", "x".repeat(length));

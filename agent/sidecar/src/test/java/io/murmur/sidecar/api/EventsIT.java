@@ -8,6 +8,7 @@ import io.murmur.config.ConfigReader;
 import io.murmur.protocol.event.EventRing;
 import io.murmur.sidecar.api.EventDocuments.EventDocument;
 import io.murmur.sidecar.api.EventDocuments.QueryDocument;
+import io.murmur.sidecar.run.Eventually;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.telemetry.Build;
@@ -45,9 +46,8 @@ class EventsIT {
                 api: {bind: "127.0.0.1:0"}
                 """.formatted(swarm.size(), zone, seed);
         swarm.add(Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), keyring, "test", List.of()));
-        while (!swarm.stream().allMatch(one -> one.node().view().roster().live() == swarm.size())) {
-            Thread.onSpinWait();
-        }
+        Eventually.until(
+                () -> swarm.stream().allMatch(one -> one.node().view().roster().live() == swarm.size()));
         return Requests.to(swarm.getLast());
     }
 

@@ -15,6 +15,7 @@ import io.murmur.sidecar.api.Documents.EntriesDocument;
 import io.murmur.sidecar.api.Documents.EntryDocument;
 import io.murmur.sidecar.api.Documents.ProofDocument;
 import io.murmur.sidecar.api.Documents.VersionDocument;
+import io.murmur.sidecar.run.Eventually;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.ProofCheck;
@@ -53,9 +54,8 @@ class OwnedKeysIT {
                     """.formatted(name, seed);
             SWARM.add(Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), KEYRING, "test", List.of()));
         }
-        while (!SWARM.stream().allMatch(one -> one.node().view().roster().live() == SWARM.size())) {
-            Thread.onSpinWait();
-        }
+        Eventually.until(
+                () -> SWARM.stream().allMatch(one -> one.node().view().roster().live() == SWARM.size()));
     }
 
     @AfterAll

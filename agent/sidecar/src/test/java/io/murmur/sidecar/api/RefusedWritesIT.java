@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.ConfigReader;
+import io.murmur.sidecar.run.Eventually;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
@@ -71,9 +72,7 @@ class RefusedWritesIT {
     }
 
     private static void awaitPeer(Sidecar sidecar) {
-        while (sidecar.node().view().roster().live() < 2) {
-            Thread.onSpinWait();
-        }
+        Eventually.until(() -> sidecar.node().view().roster().live() >= 2);
     }
 
     @Test

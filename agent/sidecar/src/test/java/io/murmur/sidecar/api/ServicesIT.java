@@ -3,9 +3,9 @@ package io.murmur.sidecar.api;
 import static io.murmur.sidecar.api.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
@@ -16,6 +16,7 @@ import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -90,8 +91,7 @@ class ServicesIT {
         Requests ben = join("", Tags.NONE);
         try (ServerSocket web = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             int port = web.getLocalPort();
-            String body = "{\"port\":%d,\"check\":{\"tcp\":\"127.0.0.1:%d\",\"every\":\"1s\",\"within\":\"1s\"}}"
-                    .formatted(port, port);
+            String body = "{\"port\":%d,\"check\":{\"tcp\":\"127.0.0.1:%d\",\"every\":\"1s\"}}".formatted(port, port);
             InstanceDocument told = register(ada, "web", body);
             assertTrue(told.healthy(), told.toString());
             List<InstanceDocument> found = await(ben, "web/watch", some -> !some.isEmpty());
@@ -132,7 +132,11 @@ class ServicesIT {
                 List.of("agent-2", "agent-1"),
                 both.stream().map(InstanceDocument::agentName).toList());
         assertEquals(1, await(ada, "web/watch?where=version!=2", some -> true).size());
-        assertEquals(2, await(ada, "web/watch?where=role=worker", some -> true).size());
+        await(ada, "web/watch?where=role=worker", some -> some.size() == 2);
+        assertEquals(
+                1,
+                await(ada, "web/watch?where=role=worker,version=2", some -> true)
+                        .size());
         assertEquals(
                 0,
                 await(ada, "web/watch?where=role=worker&where=version=3", some -> true)
@@ -169,12 +173,15 @@ class ServicesIT {
                 """.formatted(folder), Map.of());
         Sidecar first = Sidecar.start(config, keyring, "test", List.of());
         register(Requests.to(first), "web", "{\"port\":80,\"check\":{\"ttl\":\"1m\"}}");
+        register(Requests.to(first), "silent", "{port: 80, check: {ttl: 1s}}");
+        await(Requests.to(first), "silent/watch", List::isEmpty);
         first.leave();
         try (Sidecar second = Sidecar.start(config, keyring, "test", List.of())) {
             Requests again = Requests.to(second);
             assertEquals(1, await(again, "web/watch", some -> !some.isEmpty()).size());
             HttpRequest.Builder beat = again.request("/v1/services/web/beat").POST(BodyPublishers.noBody());
             assertEquals(204, again.send(beat).statusCode());
+            assertEquals(List.of(), await(again, "silent/watch", some -> true), "a restart is no heartbeat");
         }
     }
 
@@ -193,12 +200,46 @@ class ServicesIT {
 
     @Test
     void prometheusGetsTargets() throws Exception {
-        Requests ada = join("", Tags.NONE);
+        Requests ada = join("", new Tags(Map.of("rack", "r7", "a.b", "of the agent")));
         register(ada, "web", "{\"port\":81,\"tags\":{\"a.b\":\"c\"}}");
         String targets = ada.get("/v1/targets?service=web").body();
-        assertNotNull(targets);
+        assertTrue(targets.contains("\"__meta_murmur_tag_rack\":\"r7\""), targets);
         assertTrue(targets.startsWith("[{\"targets\":[\"127.0.0.1:81\"],\"labels\":{"), targets);
         assertTrue(targets.contains("\"__meta_murmur_tag_a_b\":\"c\""), targets);
         assertEquals("[]", ada.get("/v1/targets").body());
+    }
+
+    @Test
+    void aSlowCheckTellsItsReasonAndRegisteringAgainKeepsIt() throws Exception {
+        Requests ada = join("", Tags.NONE);
+        HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        web.start();
+        try {
+            String body = "{port: 80, check: {http: 'http://127.0.0.1:%d/', within: 9s}}"
+                    .formatted(web.getAddress().getPort());
+            register(ada, "web", body);
+            await(
+                    ada,
+                    "web/watch?health=any",
+                    some -> "answers 404".equals(some.getFirst().reason()));
+            assertEquals("answers 404", register(ada, "web", body).reason());
+        } finally {
+            web.stop(0);
+        }
+    }
+
+    @Test
+    void aRefusedChangeLeavesTheServiceAsItWas() throws Exception {
+        Requests ada = join("", Tags.NONE);
+        register(ada, "web", "{port: 80, check: {ttl: 1m}}");
+        String tooLong = "http://127.0.0.1:" + ada.address().getPort() + "/" + "x".repeat(17_000);
+
+        assertProblem(413, ada.put("/v1/services/web", "{port: 81, check: {http: '" + tooLong + "'}}"));
+
+        assertEquals(
+                204,
+                ada.send(ada.request("/v1/services/web/beat").POST(BodyPublishers.noBody()))
+                        .statusCode());
+        assertEquals(80, await(ada, "web/watch", some -> true).getFirst().port());
     }
 }

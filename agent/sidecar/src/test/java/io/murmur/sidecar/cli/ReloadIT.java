@@ -9,6 +9,7 @@ import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.api.ApiServer;
 import io.murmur.sidecar.log.Console;
+import io.murmur.sidecar.run.Eventually;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
@@ -76,9 +77,7 @@ class ReloadIT {
             configure("ben", "debug", '"' + seed + '"');
             assertEquals("in force now: agent.join, log.level\n", reload(ben).out());
             assertTrue(ANY.isLoggable(Level.FINE));
-            while (ben.node().view().roster().live() < 2) {
-                Thread.onSpinWait();
-            }
+            Eventually.until(() -> ben.node().view().roster().live() >= 2);
             takesANewKey(ben, key);
             refusesWhatIsWrong(ben, key);
             Files.writeString(

@@ -7,6 +7,7 @@ import io.murmur.config.ConfigReader;
 import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.api.ApiServer;
+import io.murmur.sidecar.run.Eventually;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.telemetry.Build;
@@ -46,9 +47,8 @@ class TogetherIT {
                     """.formatted(said[0], said[1], said[2], seed);
             SWARM.add(Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), KEYRING, "test", List.of()));
         }
-        while (!SWARM.stream().allMatch(one -> one.node().view().roster().live() == SWARM.size())) {
-            Thread.onSpinWait();
-        }
+        Eventually.until(
+                () -> SWARM.stream().allMatch(one -> one.node().view().roster().live() == SWARM.size()));
         for (int i = 0; i < SWARM.size(); i++) {
             Sidecar agent = SWARM.get(i);
             byte[] condition = new AgentCondition(5 * i, 3).encode();
@@ -56,10 +56,8 @@ class TogetherIT {
                     .put(AgentCondition.key(agent.node().writer()), condition, Scope.SWARM)
                     .join();
         }
-        while (!SWARM.stream()
-                .allMatch(one -> AgentCondition.all(one.node().view().state()).size() == SWARM.size())) {
-            Thread.onSpinWait();
-        }
+        Eventually.until(() -> SWARM.stream()
+                .allMatch(one -> one.operations().services().conditions().size() == SWARM.size()));
     }
 
     @AfterAll

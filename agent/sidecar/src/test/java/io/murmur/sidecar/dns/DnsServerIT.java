@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
+import io.murmur.config.ServiceSpec;
+import io.murmur.sidecar.run.Eventually;
 import io.murmur.sidecar.run.Program;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.service.Services;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -22,6 +25,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -75,10 +79,8 @@ class DnsServerIT {
     /** Blocks until the agent's own entries are told, which the last one of the configuration shows. */
     @BeforeAll
     static void awaitServices() throws Exception {
-        while (ask("sick.service.murmur", A).code() != 0
-                || ask("many.service.murmur", A).answers() == 0) {
-            Thread.onSpinWait();
-        }
+        Eventually.until(() -> ask("sick.service.murmur", A).code() == 0
+                && askByConnection("many.service.murmur", A).answers() == MANY);
     }
 
     @AfterAll
@@ -117,7 +119,7 @@ class DnsServerIT {
     }
 
     private static Head ask(String name, int type) throws IOException {
-        try (DatagramSocket socket = new DatagramSocket()) {
+        try (DatagramSocket socket = new DatagramSocket(0, server.getAddress())) {
             byte[] question = question(name, type);
             socket.setSoTimeout(10_000);
             socket.send(new DatagramPacket(question, question.length, server));
@@ -161,12 +163,26 @@ class DnsServerIT {
             assertEquals(NXDOMAIN, head.code(), name);
             assertEquals(1, head.authorities(), name);
         }
-        for (String name : List.of("sick.service.murmur", "service.murmur", "murmur")) {
+        for (String name : List.of(
+                "sick.service.murmur", "_tcp.service.murmur", "_udp.service.murmur", "service.murmur", "murmur")) {
             Head head = ask(name, A);
             assertEquals(0, head.code(), name);
             assertEquals(0, head.answers(), name);
             assertEquals(1, head.authorities(), name);
         }
+    }
+
+    @Test
+    void theNextAnswerShowsAChange() throws Exception {
+        Services services = sidecar.operations().services();
+        services.register(ServiceSpec.read("db", "{port: 1}")).join();
+        assertEquals(1, ask("db.service.murmur", A).answers());
+
+        services.register(ServiceSpec.read("db", "{port: 1, address: '::1'}")).join();
+        assertEquals(0, ask("db.service.murmur", A).answers());
+
+        Objects.requireNonNull(services.deregister("db")).join();
+        assertEquals(NXDOMAIN, ask("db.service.murmur", AAAA).code());
     }
 
     @Test
@@ -179,7 +195,7 @@ class DnsServerIT {
     void aLongAnswerIsCutAndWholeByConnection() throws IOException {
         Head cut = ask("many.service.murmur", A);
         assertTrue(cut.truncated());
-        assertTrue(cut.bytes() <= 512 && cut.answers() > 5, cut.toString());
+        assertTrue(cut.bytes() <= 512 && cut.answers() == 29, cut.toString());
         Head whole = askByConnection("many.service.murmur", A);
         assertEquals(MANY, whole.answers());
         assertTrue(!whole.truncated());
@@ -187,7 +203,7 @@ class DnsServerIT {
 
     @Test
     void nonsenseIsNoEndOfTheServer() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket()) {
+        try (DatagramSocket socket = new DatagramSocket(0, server.getAddress())) {
             for (int length : new int[] {0, 3, 12, 40}) {
                 socket.send(new DatagramPacket(new byte[length], length, server));
             }
@@ -198,8 +214,8 @@ class DnsServerIT {
     // --- a real resolver --------------------------------------------------------------------------------------------
 
     private static String dig(String... words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(
-                List.of(Program.onThePath("dig"), "@127.0.0.1", "-p", Integer.toString(server.getPort())));
+        List<String> command = new ArrayList<>(List.of(
+                Program.onThePath("dig"), "-b", "127.0.0.1", "@127.0.0.1", "-p", Integer.toString(server.getPort())));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -214,6 +230,7 @@ class DnsServerIT {
         List<String> places =
                 dig("+short", "SRV", "web.service.murmur").lines().sorted().toList();
         assertEquals(2, places.size());
+        assertTrue(places.stream().allMatch(place -> place.startsWith("1 1 ")), "equally near: " + places);
         assertTrue(String.join(",", places).contains("8080 7f000001.addr.murmur."), places.toString());
         assertEquals(MANY, dig("+short", "many.service.murmur").lines().count()); // it comes again by a connection
         String whole = dig("+norecurse", "web.service.murmur");

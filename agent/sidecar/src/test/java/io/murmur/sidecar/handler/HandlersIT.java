@@ -13,9 +13,15 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.run.Eventually;
+import io.murmur.sidecar.run.Ports;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,9 +71,7 @@ class HandlersIT {
     }
 
     private static String await(Path file, Predicate<String> wanted) throws IOException {
-        while (!Files.exists(file) || !wanted.test(Files.readString(file))) {
-            Thread.onSpinWait();
-        }
+        Eventually.until(() -> Files.exists(file) && wanted.test(Files.readString(file)));
         return Files.readString(file);
     }
 
@@ -81,10 +85,8 @@ class HandlersIT {
         String handlers = "{on: event, name: deploy, run: [%s, '$(touch %s/harm)']}".formatted(script, folder);
         try (Sidecar ada = start("ada", List.of(), "");
                 Sidecar ben = start("ben", List.of(ada), handlers)) {
-            while (ben.node().view().roster().live() < 2
-                    || ada.node().view().roster().live() < 2) {
-                Thread.onSpinWait();
-            }
+            Eventually.until(() -> ben.node().view().roster().live() >= 2
+                    && ada.node().view().roster().live() >= 2);
             send(ada.node(), "other", "");
             String harm = "'; touch " + folder + "/harm; $(touch " + folder + "/harm) \"\n";
             send(ada.node(), "deploy", harm);
@@ -107,23 +109,53 @@ class HandlersIT {
     @Test
     void membersAndTroublesWakeTheirHandlers() throws Exception {
         Path told = folder.resolve("told");
-        Path script = script("tell", "echo \"$MURMUR_ON $MURMUR_MEMBER$MURMUR_TROUBLE\" >> " + told);
+        Path script = script(
+                "tell",
+                "[ $MURMUR_ON != trouble ] || sleep 0.2",
+                "echo \"$MURMUR_ON $MURMUR_MEMBER$MURMUR_TROUBLE\" >> " + told);
         String handlers = List.of("member-left", "trouble", "trouble-ended").stream()
                 .map(on -> "{on: %s, run: [%s]}".formatted(on, script))
                 .reduce((one, other) -> one + ", " + other)
                 .orElseThrow();
         try (Sidecar ada = start("ada", List.of(), handlers)) {
             Sidecar ben = start("ben", List.of(ada), "");
-            while (ada.node().view().roster().live() < 2
-                    || ben.node().view().roster().live() < 2) {
-                Thread.onSpinWait();
-            }
+            Eventually.until(() -> ada.node().view().roster().live() >= 2
+                    && ben.node().view().roster().live() >= 2);
             ben.leave();
             await(told, text -> text.equals("member-left ben\n"));
             ada.node().troubles().begin(Trouble.MEMORY, "full");
-            await(told, text -> text.endsWith("\ntrouble memory\n"));
+
             ada.node().troubles().end(Trouble.MEMORY, "not full");
-            await(told, text -> text.endsWith("\ntrouble-ended memory\n"));
+            assertEquals(
+                    "member-left ben\ntrouble memory\ntrouble-ended memory\n",
+                    await(told, text -> text.lines().count() == 3),
+                    "one script hears of things in their order");
+        }
+    }
+
+    @Test
+    void aFounderTellsItsHandlerThatItLeadsAndMetricsCountWhatFails() throws Exception {
+        int port = Ports.free(1).getFirst();
+        String yaml = """
+                swarm: {topology: hierarchical}
+                agent: {bind: "127.0.0.1:0"}
+                api: {enabled: false}
+                dns: {bind: "127.0.0.1:0"}
+                telemetry: {prometheus: "127.0.0.1:%d"}
+                services: {register: [{name: web, port: 80, check: {command: [/bin/false]}}]}
+                events: {handlers: [{on: leader-changed, run: [/bin/false]}]}
+                """.formatted(port);
+        HttpRequest scrape = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics"))
+                .build();
+        try (Sidecar _ = Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), keyring, "test", List.of());
+                HttpClient http = HttpClient.newHttpClient()) {
+            for (String series : List.of(
+                    "murmur_handler_runs_total.*failed.* 1.0",
+                    "murmur_service_instances.*unhealthy.* 1.0",
+                    "murmur_dns_answers_total.*found.* 0.0")) {
+                Eventually.until(() -> http.send(scrape, BodyHandlers.ofLines()).body().toList().stream()
+                        .anyMatch(line -> line.matches(series)));
+            }
         }
     }
 }

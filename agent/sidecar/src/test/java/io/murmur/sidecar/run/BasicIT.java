@@ -21,9 +21,9 @@ class BasicIT {
             Pattern.compile("\\b(by|on|group_left|group_right) *\\([^)]*\\)|\"murmur_\\w+\"|ALERTS\\{[^}]*}");
 
     private static final Pattern SERIES = Pattern.compile("(?<![:\\w])(murmur|jvm|otel)_\\w+(\\{[^}]*})?");
-    /** Only told when a member died or a span was lost, or in a swarm with voters or passports. */
-    private static final Pattern MISHAP =
-            Pattern.compile("murmur_member_dead|error_type|murmur_(agent_voter|decision_|question_|passport_)");
+    /** Only told when a member died, a span was lost or a pattern is seen, or in a swarm with voters or passports. */
+    private static final Pattern MISHAP = Pattern.compile(
+            "murmur_member_dead|error_type|murmur_(agent_voter|decision_|question_|passport_|swarm_patterns)");
 
     @TempDir
     private Path folder = Path.of("");
