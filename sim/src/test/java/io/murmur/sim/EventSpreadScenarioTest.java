@@ -52,7 +52,8 @@ class EventSpreadScenarioTest {
         Bytes payload = Bytes.of(new byte[SwarmEvent.PAYLOAD_BYTES_MAX]);
         int bytes = new SwarmEvent("deploy", payload, Audience.ALL, null).encode().length + KEY_BYTES;
         int update = rounds(seed, "");
-        int event = rounds(seed, "workload: {valueBytes: " + bytes + "}\n");
+        int event = rounds(seed, "workload: {ending: 1, ttlMillis: 10000, valueBytes: " + bytes + "}\n");
+        System.out.printf("seed %d: an event takes %d rounds, an update %d%n", seed, event, update);
         assertTrue(event <= update + ROUNDS_MORE_MAX, "an event took " + event + " rounds, an update " + update);
     }
 }

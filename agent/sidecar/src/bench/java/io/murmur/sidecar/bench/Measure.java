@@ -4,9 +4,11 @@ import io.murmur.config.Config.Signatures;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.api.PageFrames;
 import io.murmur.sidecar.node.Node;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +17,8 @@ import java.util.Random;
 /**
  * Measures what docs/benchmarks.md lists: {@code join N}, {@code update N}, {@code death N}, {@code load N SECONDS},
  * {@code rate N PER_SECOND SECONDS none|ed25519|batch}, {@code idle N SECONDS}, {@code leader N}, {@code stall N
- * PER_SECOND SECONDS}, {@code services N}.
+ * PER_SECOND SECONDS}, {@code services N}, {@code dns PLACES}, {@code choose N}, {@code page N SECONDS}, {@code unused N
+ * OTHER_CHECKOUT}.
  */
 public final class Measure {
     private static final Random DICE = new Random(7);
@@ -35,6 +38,10 @@ public final class Measure {
             case "leader" -> new Succession(agents).measure(12);
             case "stall" -> new Stall(Integer.parseInt(words[2]), Integer.parseInt(words[3])).measure(agents);
             case "services" -> new Discovery().measure(agents, 10);
+            case "dns" -> new DnsRace(agents).measure();
+            case "choose" -> Choosing.measure(agents);
+            case "page" -> PageFrames.measure(agents, Integer.parseInt(words[2]));
+            case "unused" -> IdleFootprint.compare(agents, Path.of(words[2]));
             case "idle" -> idle(agents, Integer.parseInt(words[2]));
             default -> throw new IllegalArgumentException("nothing to measure: " + words[0]);
         }
