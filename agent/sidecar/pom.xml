@@ -19,6 +19,8 @@
     <measure>update 10</measure>
     <!-- Tests of real agents mostly wait. -->
     <test.forks>2</test.forks>
+    <!-- They run much code a few times, so the JVM's second compiler would only take the cores from them. -->
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
   </properties>
 
   <dependencies>
@@ -205,6 +207,7 @@
       <id>campaign</id>
       <properties>
         <test.forks>1</test.forks>
+        <test.compiler/>
       </properties>
     </profile>
     <!-- Native code for signatures, where there is some. Agents run without it, too. -->

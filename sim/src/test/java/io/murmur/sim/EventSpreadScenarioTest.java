@@ -13,11 +13,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The longest event reaches 10,000 agents nearly as soon as a short update does. */
+@Tag("campaign")
 class EventSpreadScenarioTest {
     /** An event's key is longer than that of an update in a simulation. */
     private static final int KEY_BYTES = 32;

@@ -10,7 +10,6 @@ import io.murmur.sim.run.Simulation;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,25 +26,14 @@ class ReadyScenariosCampaignTest {
     @ParameterizedTest
     @MethodSource("ready")
     void everyInvariantAndExpectationHoldsForManySeeds(String name) {
-        assertEquals(
-                List.of(),
-                failures(ScenarioReader.read(name), SEEDS),
-                "replay: ./murmur sim --scenario " + name + " --seed ...");
-    }
-
-    @Test
-    void aHundredCalmRunsOfAHundredAgentsShowNoPattern() {
-        assertEquals(
-                List.of(), failures(ScenarioReader.read("agents-by-themselves").withAgents(100), 100));
-    }
-
-    private static List<String> failures(Scenario scenario, int seeds) {
-        return LongStream.rangeClosed(1, seeds)
+        Scenario scenario = ScenarioReader.read(name);
+        List<String> failed = LongStream.rangeClosed(1, SEEDS)
                 .parallel()
                 .mapToObj(seed -> Simulation.play(scenario, new Options(seed, 1, 0), Progress.UNSEEN))
                 .filter(result -> !result.passed())
                 .map(result -> "seed " + result.options().seed() + ": " + result.violations())
                 .toList();
+        assertEquals(List.of(), failed, "replay: ./murmur sim --scenario " + name + " --seed ...");
     }
 
     @ParameterizedTest

@@ -26,8 +26,15 @@ public record Minted(Path certificate, Path key) {
     public static Minted of(Path folder, String name, String algorithm, String from, int days) throws Exception {
         Path store = folder.resolve(name + ".p12");
         Files.deleteIfExists(store);
+        // the defaults cost seconds, for a store that is read once
         List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-J-XX:TieredStopAtLevel=1",
+                "-J-XX:+UseSerialGC",
+                "-J-Dkeystore.pkcs12.keyPbeIterationCount=1",
+                "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+                "-J-Dkeystore.pkcs12.macIterationCount=1",
+                "-J-Djdk.security.defaultKeySize=RSA:2048,EC:256",
                 "-genkeypair",
                 "-alias",
                 "one",

@@ -16,14 +16,25 @@ import io.murmur.sidecar.store.RestoredState;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AgentStartTest {
     @Test
     void everythingThatWasSavedIsRestoredWhateverTheLimitsAre() {
+        restoresMoreThan(1 << 20);
+    }
+
+    @Test
+    @Tag("campaign")
+    void soIsMoreThanTheDefaultLimitsAllow() {
+        restoresMoreThan(Limits.DEFAULT.stateBytesMax());
+    }
+
+    private static void restoresMoreThan(long bytes) {
         Hasher hasher = new Hasher();
         byte[] value = new byte[Limits.VALUE_BYTES_CEILING];
-        int count = (int) (Limits.DEFAULT.stateBytesMax() / value.length) + 1;
+        int count = (int) (bytes / value.length) + 1;
         List<Entry> saved = IntStream.range(0, count)
                 .mapToObj(i -> Entry.put(
                         new Origin(1, 1, Scope.SWARM),
@@ -34,7 +45,7 @@ class AgentStartTest {
         Limits lower = new Limits(8, 8, 1, 100);
         State restored =
                 AgentStart.state(new RestoredState(0, 1, Version.NEVER, List.of(), List.of(), saved), lower, false);
-        assertTrue(restored.bytes() > Limits.DEFAULT.stateBytesMax());
+        assertTrue(restored.bytes() > bytes);
         assertEquals(count, restored.size());
         assertEquals(lower, restored.limits());
     }

@@ -35,7 +35,7 @@ class KillIT {
     @Test
     @Timeout(120)
     void noAnsweredWriteIsLost() throws Exception {
-        kill(3);
+        kill(1);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ class OutageIT {
     }
 
     @Test
+    @Tag("campaign")
     void aCollectorThatIsShortOfMemoryRefusesAndWhatThatCostIsCounted() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Collector collector = new Collector(folder);

@@ -23,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ReceiverIT {
     private static final Duration SOON = Duration.ofSeconds(2);
 
+    /** Only the campaign has the machine to itself. An agent that waited for its receiver would take longer still. */
+    private static final Duration SOON_IF_BUSY = Duration.ofSeconds(5);
+
     private final List<Integer> ports = Ports.free(3);
     private final String receiver = "http://127.0.0.1:" + ports.get(0);
     private final String api = "127.0.0.1:" + ports.get(1);
@@ -78,7 +81,7 @@ class ReceiverIT {
             long askedNanos = System.nanoTime();
             ada.end();
             Duration took = Duration.ofNanos(System.nanoTime() - askedNanos);
-            assertTrue(took.compareTo(SOON) < 0, "it took " + took);
+            assertTrue(took.compareTo(again ? SOON : SOON_IF_BUSY) < 0, "it took " + took);
         }
     }
 

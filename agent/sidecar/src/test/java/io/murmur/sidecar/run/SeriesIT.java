@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,8 +39,22 @@ class SeriesIT {
     /** What a pipeline allows an instrument: there are more requests that nobody should make than statuses. */
     private static final int REQUESTS = 128;
 
+    /** Room for what the SDK adds when its exports fail. */
+    private static final int OF_FAILURES = 20;
+
     @Test
     void allSignalsOfAnAgentTogetherAreFewEnough() throws Exception {
+        countSeries(false);
+    }
+
+    /** The SDK tries each export for seconds before it counts a failure. */
+    @Test
+    @Tag("campaign")
+    void soAreTheyAfterTheReceiverHasFailed() throws Exception {
+        countSeries(true);
+    }
+
+    private static void countSeries(boolean failing) throws Exception {
         InMemoryMetricReader reader = InMemoryMetricReader.create();
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             ExportSettings settings = new ExportSettings(receiver.endpoint(), Map.of(), Duration.ofMinutes(1));
@@ -48,15 +63,17 @@ class SeriesIT {
                     RuntimeTelemetry _ = RuntimeTelemetry.create(pipeline.openTelemetry())) {
                 System.gc();
                 exercise(pipeline);
-                receiver.behave(Manner.REFUSES);
-                exercise(pipeline);
-                receiver.stop();
-                exercise(pipeline);
+                if (failing) {
+                    receiver.behave(Manner.REFUSES);
+                    exercise(pipeline);
+                    receiver.stop();
+                    exercise(pipeline);
+                }
                 Collection<MetricData> all = reader.collectAllMetrics();
                 int others = all.stream()
                         .mapToInt(metric -> metric.getData().getPoints().size())
                         .sum();
-                int most = Telemetry.seriesMax() + REQUESTS + others;
+                int most = Telemetry.seriesMax() + REQUESTS + others + (failing ? 0 : OF_FAILURES);
                 assertTrue(most <= MOST, most + ", of which JVM and SDK " + others + ": " + names(all));
                 assertEquals(
                         Set.of("jvm", "otel"),

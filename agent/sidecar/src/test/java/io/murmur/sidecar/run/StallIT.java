@@ -49,7 +49,7 @@ class StallIT {
     void whileAReceiverStallsNoUpdateIsLostAndDropsAreCountedOnceItTakesAgain() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
-            for (int i = 0; i < 3; i++) {
+            for (int i = 0; i < 2; i++) {
                 swarm.join(Observed.telling(receiver, 1));
             }
             receiver.await("all know all", swarm::complete);

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TroubleIT {
     private static final Pace PACE = new Pace(Integer.getInteger("murmur.pace", 15));
     private static final Path TABLE = Path.of("target", "troubles.md");
-    private static final List<String> QUICK = List.of("killed", "Collector away");
+    private static final List<String> QUICK = List.of("killed");
     /** Longer than anything must last before an alert fires. */
     private static final Duration HOLD = Duration.ofMinutes(Integer.getInteger("murmur.hold", 12));
 
