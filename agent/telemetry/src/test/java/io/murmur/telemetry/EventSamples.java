@@ -78,4 +78,9 @@ final class EventSamples {
     private static <T> void each(List<Event> events, T[] constants, Function<T, Event> event) {
         Stream.of(constants).map(event).forEach(events::add);
     }
+
+    /** The events of keys that end, which are no spans. */
+    static List<Event> endings() {
+        return List.of(new Event.EntryEnded(entry(PEER, 1)), new Event.EntryReturned(entry(PEER, 1)));
+    }
 }

@@ -35,6 +35,7 @@ import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,20 @@ class TelemetryTest {
 
     @Test
     void everyKindOfEventOfTheProtocolItselfIsAmongTheSamples() {
-        assertEquals(records(Event.class), kinds(EventSamples.all()));
+        assertEquals(
+                records(Event.class),
+                kinds(Stream.concat(EventSamples.all().stream(), EventSamples.endings().stream())
+                        .toList()));
+    }
+
+    @Test
+    void theEndOfAKeyIsCountedAsAnOperationWithoutASpan() {
+        try (Telemetry telemetry = telemetry(SpanPolicy.all())) {
+            EventSamples.endings().forEach(event -> telemetry.record(AGENT, NOW, event));
+
+            assertEquals(List.of(), live.spans());
+            assertEquals(2, telemetry.tally().operationsWithoutSpan());
+        }
     }
 
     @Test
@@ -187,14 +201,18 @@ class TelemetryTest {
         }
     }
 
+    private static <E extends Enum<E>> Map<E, Long> onceEach(Class<E> outcomes) {
+        OutcomeCounts<E> counts = new OutcomeCounts<>(outcomes);
+        EnumSet.allOf(outcomes).forEach(counts::add);
+        return counts.now();
+    }
+
     private static void exerciseHost(Telemetry telemetry) {
         List<Pattern> patterns = Stream.of(PatternKind.values())
                 .map(kind -> new Pattern(kind, "load", 12, AGENT))
                 .toList();
         telemetry.serves(() -> new ApplicationCounts(
-                new OutcomeCounts<>(ServiceHealth.class).now(),
-                new OutcomeCounts<>(HandlerOutcome.class).now(),
-                new OutcomeCounts<>(DnsOutcome.class).now()));
+                onceEach(ServiceHealth.class), onceEach(HandlerOutcome.class), onceEach(DnsOutcome.class)));
         telemetry.patterns(() -> patterns);
         patterns.forEach(pattern -> telemetry.began(NOW, pattern));
         telemetry.tally().sent(100);
