@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the best agents. If they are to be apart, each next one shares as few labels of its zone as possible with those
@@ -25,13 +27,13 @@ public final class AgentChoice {
      * @param conditions what the state says of them, by their ids
      */
     public static List<RankedAgent> of(
-            Collection<Member> members, Map<Long, AgentCondition> conditions, ChoiceWish wish) {
+            Collection<Member> members, LongFunction<@Nullable AgentCondition> conditions, ChoiceWish wish) {
         long seed = seed(wish.context());
         Map<Criterion, Integer> weights = new EnumMap<>(Criterion.class);
         weights.putAll(wish.weights());
         Map<Zone, Place> places = new LinkedHashMap<>();
         for (Member member : members) {
-            RankedAgent agent = RankedAgent.of(member, conditions.get(member.id()), weights, seed);
+            RankedAgent agent = RankedAgent.of(member, conditions.apply(member.id()), weights, seed);
             places.computeIfAbsent(wish.apart() ? member.zone() : Zone.NONE, zone -> new Place())
                     .left
                     .add(agent);

@@ -63,9 +63,9 @@ class ChoiceProperties {
         List<Member> members = members(60, 4);
         Map<Long, AgentCondition> conditions = conditions(members, random);
         ChoiceWish wish = new ChoiceWish(count, BY_BOTH, apart, "job");
-        List<Long> chosen = ids(AgentChoice.of(members, conditions, wish));
+        List<Long> chosen = ids(AgentChoice.of(members, conditions::get, wish));
         Collections.shuffle(members, random);
-        assertEquals(chosen, ids(AgentChoice.of(members, new HashMap<>(conditions), wish)));
+        assertEquals(chosen, ids(AgentChoice.of(members, new HashMap<>(conditions)::get, wish)));
         assertEquals(count, new HashSet<>(chosen).size());
     }
 
@@ -73,8 +73,8 @@ class ChoiceProperties {
     void nobodyBetterIsLeftOut(@ForAll Random random, @ForAll @IntRange(min = 1, max = 59) int count) {
         List<Member> members = members(60, 4);
         Map<Long, AgentCondition> conditions = conditions(members, random);
-        List<RankedAgent> all = AgentChoice.of(members, conditions, new ChoiceWish(60, BY_BOTH, false, ""));
-        List<RankedAgent> chosen = AgentChoice.of(members, conditions, new ChoiceWish(count, BY_BOTH, false, ""));
+        List<RankedAgent> all = AgentChoice.of(members, conditions::get, new ChoiceWish(60, BY_BOTH, false, ""));
+        List<RankedAgent> chosen = AgentChoice.of(members, conditions::get, new ChoiceWish(count, BY_BOTH, false, ""));
         assertEquals(all.subList(0, count), chosen);
         assertTrue(chosen.getLast().score() >= all.get(count).score());
     }
@@ -83,7 +83,7 @@ class ChoiceProperties {
     void thoseApartAreSpreadEvenlyOverRegions(@ForAll Random random, @ForAll @IntRange(min = 1, max = 15) int each) {
         List<Member> members = members(60, 4);
         List<RankedAgent> chosen =
-                AgentChoice.of(members, conditions(members, random), new ChoiceWish(4 * each, BY_BOTH, true, ""));
+                AgentChoice.of(members, conditions(members, random)::get, new ChoiceWish(4 * each, BY_BOTH, true, ""));
         Map<String, Integer> regions = new HashMap<>();
         chosen.forEach(
                 candidate -> regions.merge(candidate.member().zone().label().substring(0, 8), 1, Integer::sum));
@@ -96,10 +96,10 @@ class ChoiceProperties {
         int moved = 0;
         for (int job = 0; job < 50; job++) {
             ChoiceWish wish = new ChoiceWish(1, Map.of(), false, "job-" + job);
-            long before = ids(AgentChoice.of(members, Map.of(), wish)).getFirst();
+            long before = ids(AgentChoice.of(members, _ -> null, wish)).getFirst();
             List<Member> left = new ArrayList<>(members);
             long missing = left.remove(gone).id();
-            long after = ids(AgentChoice.of(left, Map.of(), wish)).getFirst();
+            long after = ids(AgentChoice.of(left, _ -> null, wish)).getFirst();
             assertTrue(before == after || before == missing);
             moved += before == after ? 0 : 1;
         }
@@ -112,14 +112,15 @@ class ChoiceProperties {
         Map<Long, AgentCondition> conditions =
                 Map.of(1L, AgentCondition.of(0.5, 1_000_000), 2L, AgentCondition.of(0.0, 16_000_000));
         ChoiceWish wish = new ChoiceWish(3, BY_BOTH, false, "");
-        List<RankedAgent> chosen = AgentChoice.of(members, conditions, wish);
+        List<RankedAgent> chosen = AgentChoice.of(members, conditions::get, wish);
         assertEquals(List.of(2L, 1L, 3L), ids(chosen));
         assertEquals(
                 Map.of(Criterion.LOAD, 750, Criterion.LATENCY, 750),
                 chosen.get(1).scores(wish));
         assertEquals(750, chosen.get(1).score());
         assertEquals(0, chosen.get(2).score());
-        assertEquals(1, AgentChoice.of(members.subList(0, 1), conditions, wish).size());
+        assertEquals(
+                1, AgentChoice.of(members.subList(0, 1), conditions::get, wish).size());
     }
 
     @Example

@@ -56,12 +56,17 @@ final class Choosing {
         roster = Roster.of(members);
     }
 
-    /** Each member is a worker, and tells its load. */
+    /** Each member is a worker in one of 100 racks, and tells its load. */
     private static Stream<Entry> entries(long id) {
         AgentCondition condition = new AgentCondition(Math.floorMod(id, 19), Math.floorMod(id, 11));
         return Stream.of(
                 entry(id, "condition", condition.encode()),
-                entry(id, "tags", "{\"tags\":{\"role\":\"worker\"}}".getBytes(StandardCharsets.UTF_8)));
+                entry(
+                        id,
+                        "tags",
+                        "{\"tags\":{\"role\":\"worker\",\"rack\":\"r%d\"}}"
+                                .formatted(Math.floorMod(id, 100))
+                                .getBytes(StandardCharsets.UTF_8)));
     }
 
     private static Entry entry(long id, String name, byte[] value) {
@@ -72,13 +77,14 @@ final class Choosing {
     }
 
     private List<RankedAgent> choose() {
-        return AgentChoice.of(Where.members(roster, Zone.NONE, WORKERS, catalogue::tags), catalogue.conditions(), WISH);
+        return AgentChoice.of(Where.members(roster, Zone.NONE, WORKERS, catalogue::tags), catalogue::condition, WISH);
     }
 
     static void measure(int size) {
         Set<List<RankedAgent>> answers = new HashSet<>();
         for (int agent = 0; agent < AGENTS_ASKED; agent++) {
             Choosing known = new Choosing(size, new Random(agent));
+            System.gc(); // an agent has known its members for long, so they lie among old objects
             Millis times = new Millis();
             for (int run = 0; run < RUNS; run++) {
                 long start = System.nanoTime();

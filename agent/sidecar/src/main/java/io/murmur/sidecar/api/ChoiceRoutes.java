@@ -1,7 +1,6 @@
 package io.murmur.sidecar.api;
 
 import io.murmur.protocol.choice.AgentChoice;
-import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.choice.ChoiceWish;
 import io.murmur.protocol.choice.Criterion;
 import io.murmur.protocol.choice.RankedAgent;
@@ -64,9 +63,8 @@ record ChoiceRoutes(Node node, TagRule tags) {
         View view = node.view();
         List<Member> members =
                 Where.members(view.roster(), audience.zone(), TagRoutes.where(request), tags.services()::tags);
-        Map<Long, AgentCondition> conditions =
-                weights.isEmpty() ? Map.of() : tags.services().conditions();
-        List<ChosenDocument> chosen = AgentChoice.of(members, conditions, wish).stream()
+
+        List<ChosenDocument> chosen = AgentChoice.of(members, tags.services()::condition, wish).stream()
                 .map(agent -> document(agent, wish))
                 .toList();
         String root = view.state().root(new Hasher()).hex();

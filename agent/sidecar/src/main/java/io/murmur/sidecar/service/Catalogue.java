@@ -13,13 +13,12 @@ import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.node.Observer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +39,8 @@ public final class Catalogue implements Observer {
     /** Since when agents of other groups are dead, as versions. */
     private final Map<Long, Long> absent = new HashMap<>();
 
-    /** Kept here because finding them in the state takes as long as the state is large. */
-    private final Map<Long, AgentCondition> conditions = new ConcurrentHashMap<>();
+    private final AgentIndex<Tags> tags = new AgentIndex<>();
+    private final AgentIndex<AgentCondition> conditions = new AgentIndex<>();
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     /** Deletions are remembered until then, because the restored state may still have what was deleted. */
@@ -140,7 +139,7 @@ public final class Catalogue implements Observer {
             told.put(place, now);
         }
         list(place, before == null ? null : before.service, now.service);
-        note(place, now.condition);
+        index(place, now);
         if (place.name.equals(ABSENT)) {
             countAbsent();
         }
@@ -156,8 +155,8 @@ public final class Catalogue implements Observer {
                 changes,
                 version,
                 service(place, version, value),
-                place.name.equals(TAGS) && facts != null ? facts.tags() : null,
-                AgentCondition.read(entry),
+                place.name.equals(TAGS) && facts != null ? tags.share(facts.tags()) : null,
+                conditions.share(AgentCondition.read(entry)),
                 place.name.equals(ABSENT) && facts != null ? Absences.read(facts) : null);
     }
 
@@ -173,7 +172,7 @@ public final class Catalogue implements Observer {
             boolean gone = one.getValue().learnt < changes && (held == null || held.isTombstone());
             if (gone) {
                 list(one.getKey(), one.getValue().service, null);
-                note(one.getKey(), null);
+                index(one.getKey(), null);
             }
             return gone;
         });
@@ -195,11 +194,11 @@ public final class Catalogue implements Observer {
         }
     }
 
-    private void note(Place place, @Nullable AgentCondition condition) {
-        if (condition != null) {
-            conditions.put(place.owner, condition);
+    private void index(Place place, @Nullable Told now) {
+        if (place.name.equals(TAGS)) {
+            tags.set(place.owner, now == null ? null : now.tags);
         } else if (place.name.equals(CONDITION)) {
-            conditions.remove(place.owner);
+            conditions.set(place.owner, now == null ? null : now.condition);
         }
     }
 
@@ -255,15 +254,14 @@ public final class Catalogue implements Observer {
         return one == null || one.absent == null ? null : Map.entry(one.version, one.absent);
     }
 
-    /** Returns the load and latency that agents have told, by their ids. The map follows changes. */
-    public Map<Long, AgentCondition> conditions() {
-        return Collections.unmodifiableMap(conditions);
+    /** Returns the load and latency that an agent has told, or null. */
+    public synchronized @Nullable AgentCondition condition(long agent) {
+        return conditions.get(agent);
     }
 
     /** Returns the tags that an agent has told. */
     public synchronized Tags tags(long agent) {
-        Told one = told.get(new Place(agent, TAGS));
-        return one == null || one.tags == null ? Tags.NONE : one.tags;
+        return Objects.requireNonNullElse(tags.get(agent), Tags.NONE);
     }
 
     /** Returns a number that changes whenever a service, a tag or a member has changed. */

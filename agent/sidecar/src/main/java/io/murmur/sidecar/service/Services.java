@@ -111,9 +111,9 @@ public final class Services implements AutoCloseable {
                         && !catalogue.isAbsent(instance.owner(), instance.version()));
     }
 
-    /** Returns the load and latency that agents have told, by their ids. */
-    public Map<Long, AgentCondition> conditions() {
-        return catalogue.conditions();
+    /** Returns the load and latency that an agent has told, or null. */
+    public @Nullable AgentCondition condition(long agent) {
+        return catalogue.condition(agent);
     }
 
     /** Returns the tags that an agent has told. */

@@ -61,7 +61,7 @@ public record Where(String name, boolean equal, String value) {
         int depth = zone.depth();
         roster.forEach(member -> {
             if (member.status().live()
-                    && member.zone().shared(zone) == depth
+                    && (depth == 0 || member.zone().shared(zone) == depth)
                     && all(conditions, tags.apply(member.id()))) {
                 found.add(member);
             }

@@ -57,7 +57,11 @@ class TogetherIT {
                     .join();
         }
         Eventually.until(() -> SWARM.stream()
-                .allMatch(one -> one.operations().services().conditions().size() == SWARM.size()));
+                .allMatch(one -> SWARM.stream()
+                        .allMatch(other -> one.operations()
+                                        .services()
+                                        .condition(other.node().self().id())
+                                != null)));
     }
 
     @AfterAll
