@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.ConfigReader;
-import io.murmur.protocol.choice.AgentCondition;
-import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.api.ApiServer;
 import io.murmur.sidecar.run.Eventually;
 import io.murmur.sidecar.run.Sidecar;
@@ -18,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,20 +42,14 @@ class TogetherIT {
                     ? ""
                     : "127.0.0.1:" + SWARM.getFirst().node().self().address().port();
             String yaml = """
-                    agent: {name: %s, zone: %s, tags: {role: %s}, bind: "127.0.0.1:0", join: [%s]}
+                    agent: {name: %s, zone: %s, tags: {role: %s}, load: true, bind: "127.0.0.1:0", join: [%s]}
                     api: {bind: "127.0.0.1:0"}
                     """.formatted(said[0], said[1], said[2], seed);
             SWARM.add(Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), KEYRING, "test", List.of()));
         }
         Eventually.until(
                 () -> SWARM.stream().allMatch(one -> one.node().view().roster().live() == SWARM.size()));
-        for (int i = 0; i < SWARM.size(); i++) {
-            Sidecar agent = SWARM.get(i);
-            byte[] condition = new AgentCondition(5 * i, 3).encode();
-            agent.node()
-                    .put(AgentCondition.key(agent.node().writer()), condition, Scope.SWARM)
-                    .join();
-        }
+
         Eventually.until(() -> SWARM.stream()
                 .allMatch(one -> SWARM.stream()
                         .allMatch(other -> one.operations()
@@ -85,12 +79,16 @@ class TogetherIT {
     @Test
     void allAgentsChooseTheSameAndSayWhy() {
         String[] wish = {"choose", "2", "--by", "load:3,latency", "--spread", "zone"};
+        // a new load may be on its way
+        Eventually.until(
+                () -> run(0, 0, wish).equals(run(0, 1, wish)) && run(0, 1, wish).equals(run(0, 2, wish)));
         String chosen = run(0, 0, wish);
-        assertEquals(chosen, run(0, 1, wish));
-        assertEquals(chosen, run(0, 2, wish));
         List<String> lines = chosen.lines().toList();
-        assertTrue(lines.get(1).startsWith("ada ") && lines.get(1).endsWith("0.94   load 1.00, latency 0.75"), chosen);
-        assertTrue(lines.get(2).startsWith("cleo "), chosen);
+        assertTrue(chosen.contains(" eu/") && chosen.contains(" us/"), chosen);
+        Matcher why = Pattern.compile("(\\S+) +load (\\S+), latency (\\S+)").matcher(chosen);
+        assertTrue(why.find(), chosen);
+        double weighted = (3 * Double.parseDouble(why.group(2)) + Double.parseDouble(why.group(3))) / 4;
+        assertEquals(weighted, Double.parseDouble(why.group(1)), 0.011, chosen);
         assertEquals("2 of 3 agents", lines.get(3));
         assertTrue(run(1, 0, "choose", "2", "--where", "role=db").contains("\nben "));
         assertTrue(run(0, 0, "choose", "--zone", "us").contains("\ncleo "));
