@@ -19,6 +19,7 @@ import java.util.function.IntPredicate;
  * each service, and until none does.
  */
 final class Discovery {
+    private static final int WARM_UP_RUNS = 40;
     private static final Random DICE = new Random(13);
     private static final Search ANY = new Search(List.of(), false, false, 1);
 
@@ -35,13 +36,13 @@ final class Discovery {
             for (int i = 0; i < agents; i++) {
                 services.add(new Services(swarm.nodes().get(i), catalogues.get(i)));
             }
+            for (int run = 0; run < WARM_UP_RUNS; run++) {
+                Swarm.pause(Swarm.SECOND / 2);
+                register(swarm, services, agents - 1 - run % agents, "warm-" + run, new Millis());
+            }
             for (int run = 0; run < runs; run++) {
                 Swarm.pause(3 * Swarm.SECOND + DICE.nextInt(1_500) * 1_000_000L);
-                String name = "web-" + run;
-                ServiceSpec service = ServiceSpec.read(name, "{port: 80, address: 127.0.0.1}");
-                long start = System.nanoTime();
-                services.get(run).register(service).join();
-                await(swarm, start, found, i -> !services.get(i).find(name, ANY).isEmpty());
+                register(swarm, services, run, "web-" + run, found);
             }
             for (int run = 0; run < runs; run++) {
                 Swarm.pause(3 * Swarm.SECOND + DICE.nextInt(1_000) * 1_000_000L);
@@ -56,14 +57,23 @@ final class Discovery {
         System.out.printf("services: %d agents, a dead one found by none: %s%n", agents, gone);
     }
 
+    private static void register(Swarm swarm, List<Services> services, int agent, String name, Millis times)
+            throws ConfigException, ServiceRefusal {
+        ServiceSpec service = ServiceSpec.read(name, "{port: 80, address: 127.0.0.1}");
+        long start = System.nanoTime();
+        services.get(agent).register(service).join();
+        await(swarm, start, times, i -> !services.get(i).find(name, ANY).isEmpty());
+    }
+
+    /** Asks no agent again that has shown it, since the lookups take the cores from the agents. */
     private static void await(Swarm swarm, long start, Millis times, IntPredicate shown) {
+        List<Node> nodes = swarm.nodes();
+        int[] next = {0};
         boolean all = Swarm.await(30 * Swarm.SECOND, () -> {
-            for (int i = 0; i < swarm.nodes().size(); i++) {
-                if (swarm.nodes().get(i).running() && !shown.test(i)) {
-                    return false;
-                }
+            while (next[0] < nodes.size() && (!nodes.get(next[0]).running() || shown.test(next[0]))) {
+                next[0]++;
             }
-            return true;
+            return next[0] == nodes.size();
         });
         times.add(System.nanoTime() - start);
         if (!all) {
