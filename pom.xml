@@ -54,6 +54,7 @@
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
     <jblst.version>0.3.17</jblst.version>
     <corretto.version>2.5.0</corretto.version>
+    <ratis.version>3.3.0</ratis.version>
 
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -134,6 +135,11 @@
       <dependency>
         <groupId>io.murmur</groupId>
         <artifactId>murmur-config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.murmur</groupId>
+        <artifactId>murmur-ledger</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,0 +1,26 @@
+package io.murmur.ledger.api;
+
+/**
+ * Something that is wrong with the ledger at this agent.
+ *
+ * @param shard the shard that it concerns, or -1
+ * @param message one line for an operator
+ */
+public record LedgerTrouble(Cause cause, int shard, String message) {
+
+    /** The kinds of trouble. */
+    public enum Cause {
+        /** This agent knows no ledger yet. */
+        NOT_FOUNDED,
+        /** An agent of the swarm belongs to another ledger. */
+        OTHER_LEDGER,
+        /** A replica here knows no leader. */
+        NO_LEADER,
+        /** A member of a shard that is led here does not answer, or a move failed. */
+        DEGRADED,
+        /** A replica here has stopped or cannot write, as on a full disk. It is tried again. */
+        STORAGE,
+        /** A shard holds nine tenths of what it may. */
+        NEARLY_FULL
+    }
+}
