@@ -48,7 +48,7 @@ public record LedgerSettings(String name, String zone, InetSocketAddress bind, S
     /**
      * How soon things happen.
      *
-     * @param electionTimeout a follower stands for election after one to two times this silence
+     * @param electionTimeout a follower stands for election after at least this silence
      * @param deadline how long a request is tried
      * @param replaceAfter how long a member may be gone before another agent takes its place
      * @param snapshotEntries after how many entries of its log a replica takes a snapshot at the latest

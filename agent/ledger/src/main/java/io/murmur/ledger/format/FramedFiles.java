@@ -1,0 +1,100 @@
+package io.murmur.ledger.format;
+
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import static java.util.Objects.requireNonNull;
+
+/** Files of frames: each has its length, its CRC-32C and one encoded value. An empty frame ends the file. */
+public final class FramedFiles {
+
+    private FramedFiles() {}
+
+    /** Writes a file and forces it to the disk. A failed write leaves no file. */
+    public static <T> void write(Path file, RecordFormat<T> format, List<T> values) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            for (T value : values) {
+                writeFrame(out, format.encode(value));
+            }
+            writeFrame(out, new byte[0]);
+            force(file);
+        } catch (IOException e) {
+            Files.deleteIfExists(file);
+            throw e;
+        }
+    }
+
+    public static <T> List<T> read(Path file, RecordFormat<T> format) throws IOException {
+        List<T> values = new ArrayList<>();
+        long size = Files.size(file);
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
+            for (byte[] frame = readFrame(in, size); frame.length > 0; frame = readFrame(in, size)) {
+                values.add(format.decode(frame));
+            }
+            if (in.read() >= 0) {
+                throw new IOException(file + " is damaged: bytes follow its end");
+            }
+            return values;
+        } catch (EOFException | IllegalArgumentException _) {
+            throw new IOException(file + " is damaged, or of a newer release");
+        }
+    }
+
+    /** Gives a written file its final name, for good. */
+    public static void publish(Path draft, Path file) throws IOException {
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        force(requireNonNull(file.toAbsolutePath().getParent()));
+    }
+
+    /** Forces a file, or the names in a folder, to the disk. */
+    public static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    /** Returns what a folder holds under names with a prefix. A missing folder holds nothing. */
+    public static List<Path> list(Path folder, String prefix) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> paths = Files.list(folder)) {
+            return paths.filter(path -> path.toFile().getName().startsWith(prefix)).sorted().toList();
+        }
+    }
+
+    private static void writeFrame(OutputStream out, byte[] frame) throws IOException {
+        out.write(ByteBuffer.allocate(8).putInt(frame.length).putInt(checksum(frame)).array());
+        out.write(frame);
+    }
+
+    private static byte[] readFrame(DataInputStream in, long fileBytes) throws IOException {
+        int length = in.readInt();
+        int checksum = in.readInt();
+        if (length < 0 || length > fileBytes) {
+            throw new EOFException();
+        }
+        byte[] frame = new byte[length];
+        in.readFully(frame);
+        if (checksum(frame) != checksum) {
+            throw new IllegalArgumentException("wrong checksum");
+        }
+        return frame;
+    }
+
+    private static int checksum(byte[] bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        return (int) crc.getValue();
+    }
+}

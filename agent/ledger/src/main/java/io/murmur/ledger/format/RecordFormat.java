@@ -1,0 +1,157 @@
+package io.murmur.ledger.format;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.wire.Bytes;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import static java.util.Objects.requireNonNull;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+
+/**
+ * The encoding of a record, derived from its declaration.
+ *
+ * <p>A record is its components in order. A sealed interface or an enum is the index of its case. So the declarations
+ * are the format: new cases go last, and a released record never changes. Bytes never name a class.
+ */
+public final class RecordFormat<T> {
+    private static final int VERSION = 1;
+
+    private record Coding(BiConsumer<FormatOutput, Object> write, Function<FormatInput, Object> read) {}
+
+    private static final Map<Type, Coding> SIMPLE = Map.of(
+            long.class, new Coding((out, value) -> out.number((Long) value), FormatInput::number),
+            int.class, new Coding((out, value) -> out.number((Integer) value), in -> Math.toIntExact(in.number())),
+            boolean.class, new Coding((out, value) -> out.number((Boolean) value ? 1 : 0), in -> in.number() != 0),
+            Bytes.class, new Coding((out, value) -> out.bytes((Bytes) value), FormatInput::bytes),
+            String.class, new Coding((out, value) -> out.text((String) value), FormatInput::text),
+            Hash.class, new Coding((out, value) -> out.text(((Hash) value).hex()), in -> Hash.parse(in.text())),
+            Duration.class,
+            new Coding((out, value) -> out.number(((Duration) value).toMillis()), in -> Duration.ofMillis(in.number())));
+
+    private final Class<T> type;
+    private final Coding coding;
+
+    public RecordFormat(Class<T> type) {
+        this.type = type;
+        this.coding = coding(type);
+    }
+
+    public byte[] encode(T value) {
+        FormatOutput out = new FormatOutput();
+        out.number(VERSION);
+        coding.write.accept(out, value);
+        return out.toArray();
+    }
+
+    /**
+     * Reads a value. It shares nothing with the array.
+     *
+     * @throws IllegalArgumentException if the bytes are not one whole value
+     */
+    public T decode(byte[] bytes) {
+        try {
+            FormatInput in = new FormatInput(bytes);
+            if (in.number() != VERSION) {
+                throw new IllegalArgumentException("unknown version");
+            }
+            T value = type.cast(coding.read.apply(in));
+            in.requireEnd();
+            return value;
+        } catch (IndexOutOfBoundsException | ArithmeticException | IllegalArgumentException _) {
+            throw new IllegalArgumentException("a " + type.getSimpleName() + " is damaged, or of a newer release");
+        }
+    }
+
+    private static Coding coding(Type type) {
+        Coding simple = SIMPLE.get(type.equals(Integer.class) ? int.class : type);
+        if (simple != null) {
+            return simple;
+        }
+        return switch (type) {
+            case ParameterizedType list when list.getRawType().equals(List.class) ->
+                ofList(coding(list.getActualTypeArguments()[0]));
+            case Class<?> named when named.isRecord() -> ofRecord(named);
+            case Class<?> named when named.isEnum() -> ofEnum(List.<Object>of((Object[]) named.getEnumConstants()));
+            case Class<?> named when named.isSealed() -> ofCases(List.of(named.getPermittedSubclasses()));
+            default -> throw new IllegalArgumentException(type + " has no encoding");
+        };
+    }
+
+    private static Coding ofList(Coding element) {
+        return new Coding(
+                (out, value) -> {
+                    List<?> list = (List<?>) value;
+                    out.number(list.size());
+                    for (Object each : list) {
+                        element.write.accept(out, each);
+                    }
+                },
+                in -> {
+                    Object[] elements = new Object[in.length()];
+                    for (int i = 0; i < elements.length; i++) {
+                        elements[i] = element.read.apply(in);
+                    }
+                    return List.of(elements);
+                });
+    }
+
+    private static Coding ofEnum(List<Object> constants) {
+        return new Coding((out, value) -> out.number(constants.indexOf(value)), in -> constants.get(Math.toIntExact(in.number())));
+    }
+
+    private static Coding ofCases(List<Class<?>> cases) {
+        List<Coding> codings = cases.stream().map(RecordFormat::coding).toList();
+        return new Coding(
+                (out, value) -> {
+                    int index = cases.indexOf(value.getClass());
+                    out.number(index);
+                    codings.get(index).write.accept(out, value);
+                },
+                in -> codings.get(Math.toIntExact(in.number())).read.apply(in));
+    }
+
+    private static Coding ofRecord(Class<?> type) {
+        List<RecordComponent> parts = List.of(type.getRecordComponents());
+        Coding[] codings = parts.stream().map(part -> coding(part.getGenericType())).toArray(Coding[]::new);
+        Method[] accessors = parts.stream().map(RecordComponent::getAccessor).toArray(Method[]::new);
+        Arrays.stream(accessors).forEach(accessor -> accessor.setAccessible(true));
+        try {
+            Constructor<?> constructor =
+                    type.getDeclaredConstructor(parts.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            return new Coding((out, value) -> write(out, value, accessors, codings), in -> read(in, constructor, codings));
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void write(FormatOutput out, Object value, Method[] accessors, Coding[] codings) {
+        try {
+            for (int i = 0; i < codings.length; i++) {
+                codings[i].write.accept(out, requireNonNull(accessors[i].invoke(value)));
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Object read(FormatInput in, Constructor<?> constructor, Coding[] codings) {
+        Object[] parts = new Object[codings.length];
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = codings[i].read.apply(in);
+        }
+        try {
+            return constructor.newInstance(parts);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package io.murmur.ledger.link;
+
+import org.apache.ratis.thirdparty.io.grpc.Context;
+import io.murmur.ledger.format.RecordFormat;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.GrpcUtil;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+
+/** The connections to other agents, and the service that answers theirs. */
+public final class PeerLinks implements AutoCloseable {
+    public static final int MESSAGE_BYTES_MAX = 16 << 20;
+
+    public static final String SERVICE = "murmur.Ledger";
+    private static final long RECONNECT_NANOS = 250_000_000;
+    private static final MethodDescriptor<PeerRequest, PeerReply> ASK =
+            MethodDescriptor.newBuilder(new Marshalling<>(PeerRequest.FORMAT), new Marshalling<>(PeerReply.FORMAT))
+                    .setType(MethodDescriptor.MethodType.UNARY)
+                    .setFullMethodName(SERVICE + "/Ask")
+                    .build();
+
+    private record Connection(ManagedChannel channel, AtomicLong triedNanos, AtomicBoolean used) {}
+
+    private final Map<String, Connection> connections = new HashMap<>();
+    private final @Nullable SslContext tls;
+    private boolean closed;
+
+    public PeerLinks(@Nullable GrpcTlsConfig tls) {
+        this.tls = tls == null ? null : GrpcUtil.buildSslContextForClient(tls);
+    }
+
+    /** Returns the service that hands requests to a function, which must not block. */
+    public static ServerServiceDefinition service(Function<PeerRequest, CompletableFuture<PeerReply>> answer) {
+        ServerCalls.UnaryMethod<PeerRequest, PeerReply> method = (request, caller) -> {
+            var _ = answer.apply(request).whenComplete((reply, failure) -> {
+                if (failure == null) {
+                    caller.onNext(reply);
+                    caller.onCompleted();
+                } else {
+                    caller.onError(Status.ABORTED.withDescription(failure.getMessage()).asException());
+                }
+            });
+        };
+        return ServerServiceDefinition.builder(SERVICE).addMethod(ASK, ServerCalls.asyncUnaryCall(method)).build();
+    }
+
+    /** Sends a request if there is a connection. If not, it declines, so that the caller knows that nothing was sent. */
+    public CompletableFuture<PeerReply> send(String address, PeerRequest request, Duration timeout) {
+        ManagedChannel channel = channel(address);
+        if (channel == null || channel.getState(true) != ConnectivityState.READY) {
+            return CompletableFuture.completedFuture(new PeerReply.Declined("no connection to " + address));
+        }
+        return call(channel, request, timeout);
+    }
+
+    /** Connects, asks and waits. Any failure counts as declined, so the request must bear repeating. */
+    public PeerReply ask(String address, PeerRequest request, Duration timeout) {
+        ManagedChannel channel = channel(address);
+        if (channel == null) {
+            return new PeerReply.Declined("no connection to " + address);
+        }
+        return call(channel, request, timeout)
+                .exceptionally(failure -> new PeerReply.Declined(address + " does not answer: "
+                        + Objects.requireNonNullElse(failure.getCause(), failure).getMessage()))
+                .join();
+    }
+
+    private static CompletableFuture<PeerReply> call(ManagedChannel channel, PeerRequest request, Duration timeout) {
+        CompletableFuture<PeerReply> reply = new CompletableFuture<>();
+        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        StreamObserver<PeerReply> observer = new StreamObserver<>() {
+            @Override
+            public void onNext(PeerReply value) {
+                reply.complete(value);
+            }
+
+            @Override
+            public void onError(Throwable failure) {
+                if (Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                    // TCP needs minutes to notice a cut. A new connection tells at once.
+                    channel.enterIdle();
+                }
+                reply.completeExceptionally(failure);
+            }
+
+            @Override
+            public void onCompleted() {}
+        };
+        // A call inherits the deadline of the call on whose thread it is made, unless it has a context of its own.
+        Context.ROOT.run(() -> ClientCalls.asyncUnaryCall(channel.newCall(ASK, options), request, observer));
+        return reply;
+    }
+
+    private @Nullable ManagedChannel channel(String address) {
+        Connection connection;
+        synchronized (this) {
+            if (closed) {
+                return null;
+            }
+            connection = connections.computeIfAbsent(address, this::connect);
+            connection.used.set(true);
+        }
+        // Left alone, gRPC waits up to two minutes between attempts.
+        if (connection.channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE
+                && System.nanoTime() - connection.triedNanos.get() > RECONNECT_NANOS) {
+            connection.triedNanos.set(System.nanoTime());
+            connection.channel.resetConnectBackoff();
+        }
+        return connection.channel;
+    }
+
+    private Connection connect(String address) {
+        NettyChannelBuilder builder = NettyChannelBuilder.forTarget(address)
+                .proxyDetector(_ -> null)
+                .disableRetry()
+                .disableServiceConfigLookUp()
+                .directExecutor()
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 1000)
+                .flowControlWindow(4 << 20)
+                .maxInboundMessageSize(MESSAGE_BYTES_MAX);
+        ManagedChannel channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();
+        return new Connection(channel, new AtomicLong(System.nanoTime()), new AtomicBoolean());
+    }
+
+    /** Closes the connections that were not used since the last sweep. */
+    public void sweep() {
+        remove(connection -> !connection.used.getAndSet(false)).forEach(ManagedChannel::shutdown);
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        remove(_ -> true).forEach(ManagedChannel::shutdownNow);
+    }
+
+    private synchronized List<ManagedChannel> remove(Predicate<Connection> which) {
+        List<Connection> removed = connections.values().stream().filter(which).toList();
+        connections.values().removeAll(removed);
+        return removed.stream().map(Connection::channel).toList();
+    }
+
+    private record Marshalling<T>(RecordFormat<T> format) implements MethodDescriptor.Marshaller<T> {
+        @Override
+        public InputStream stream(T value) {
+            return new ByteArrayInputStream(format.encode(value));
+        }
+
+        @Override
+        public T parse(InputStream stream) {
+            try {
+                return format.decode(stream.readAllBytes());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.murmur.ledger.link;
+
+import io.murmur.protocol.wire.Bytes;
+import java.net.Socket;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.jspecify.annotations.Nullable;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSsl;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+
+/**
+ * Mutual TLS 1.3 in which both sides prove that they know a secret of the swarm. Only the public key of a certificate
+ * counts, so neither host names nor clocks can break a connection. Each handshake reads the secrets anew.
+ */
+public final class SwarmTls {
+    private final Supplier<List<Bytes>> secrets;
+    private List<Bytes> known = List.of();
+    private List<DerivedCertificate> derived = List.of();
+
+    private SwarmTls(Supplier<List<Bytes>> secrets) {
+        this.secrets = secrets;
+    }
+
+    /** Returns the settings for both sides, or null if the swarm has no secret. */
+    public static @Nullable GrpcTlsConfig of(Supplier<List<Bytes>> secrets) {
+        SwarmTls tls = new SwarmTls(secrets);
+        if (tls.current().isEmpty()) {
+            return null;
+        }
+        return GrpcTlsConfig.newBuilder()
+                .setKeyManager(tls.new Proving())
+                .setTrustManager(tls.new Checking())
+                .setMutualTls(true)
+                .setProtocols("TLSv1.3")
+                .setSslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
+                .build();
+    }
+
+    private synchronized List<DerivedCertificate> current() {
+        List<Bytes> now = List.copyOf(secrets.get());
+        if (!now.equals(known)) {
+            derived = now.stream().map(DerivedCertificate::of).toList();
+            known = now;
+        }
+        return derived;
+    }
+
+    private Optional<DerivedCertificate> find(String alias) {
+        return current().stream().filter(each -> each.alias().equals(alias)).findAny();
+    }
+
+    private final class Proving extends X509ExtendedKeyManager {
+        @Override
+        public String chooseEngineClientAlias(String[] types, Principal[] issuers, SSLEngine engine) {
+            return current().getFirst().alias();
+        }
+
+        @Override
+        public String chooseEngineServerAlias(String type, Principal[] issuers, SSLEngine engine) {
+            return current().getFirst().alias();
+        }
+
+        @Override
+        public String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
+            return current().getFirst().alias();
+        }
+
+        @Override
+        public String chooseServerAlias(String type, Principal[] issuers, Socket socket) {
+            return current().getFirst().alias();
+        }
+
+        @Override
+        public String[] getClientAliases(String type, Principal[] issuers) {
+            return new String[] {current().getFirst().alias()};
+        }
+
+        @Override
+        public String[] getServerAliases(String type, Principal[] issuers) {
+            return getClientAliases(type, issuers);
+        }
+
+        @Override
+        public X509Certificate[] getCertificateChain(String alias) {
+            return find(alias).map(DerivedCertificate::certificate).stream().toArray(X509Certificate[]::new);
+        }
+
+        @Override
+        public @Nullable PrivateKey getPrivateKey(String alias) {
+            return find(alias).map(DerivedCertificate::key).orElse(null);
+        }
+    }
+
+    private final class Checking extends X509ExtendedTrustManager {
+        private void check(X509Certificate[] chain) throws CertificateException {
+            if (chain.length == 0 || find(DerivedCertificate.aliasOf(chain[0])).isEmpty()) {
+                throw new CertificateException("the other side has no key of this swarm");
+            }
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            check(chain);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+            check(chain);
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+            check(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            check(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+            check(chain);
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+            check(chain);
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+}

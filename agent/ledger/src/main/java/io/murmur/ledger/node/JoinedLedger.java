@@ -1,0 +1,119 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.ShardReplica;
+import io.murmur.ledger.request.ShardLanes;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The parts that an agent has once it knows its ledger. */
+final class JoinedLedger {
+    private final NodeContext node;
+    private final RaftHost host;
+    private final Charter charter;
+    private final List<ReplicaSlot> slots;
+    private final LeaderFinder finder;
+    private final ShardLanes lanes;
+private Set<LedgerPeer> stuck = Set.of();
+
+    JoinedLedger(NodeContext node, RaftHost host, Charter charter, PeerDesk desk) {
+        this.node = node;
+        this.host = host;
+        this.charter = charter;
+        slots = IntStream.range(0, charter.shards()).mapToObj(shard -> new ReplicaSlot(node, host, charter, shard)).toList();
+        finder = new LeaderFinder(node, charter, slots, desk::answer);
+        lanes = new ShardLanes(charter, finder, node.electionTimeouts(2));
+    }
+
+    void start(Chores chores) {
+        LedgerTrouble.Cause degraded = LedgerTrouble.Cause.DEGRADED;
+        chores.repeat("ending late requests", -1, degraded, 50, lanes::expire);
+        chores.repeat("reconnecting", -1, degraded, 1500, this::reconnect);
+        chores.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers);
+        for (ReplicaSlot slot : slots) {
+            ShardKeeper keeper = new ShardKeeper(node, slot, lanes);
+            chores.repeat("keeping the replica", slot.shard(), LedgerTrouble.Cause.STORAGE, 200, slot::tend);
+            chores.repeat("taking a snapshot", slot.shard(), LedgerTrouble.Cause.STORAGE, 500, slot::compact);
+            chores.repeat("moving a replica", slot.shard(), degraded, 250, new ShardMover(node, charter, slot)::tend);
+            chores.repeat("ending sessions and transactions", slot.shard(), degraded, 250, keeper::tend);
+            chores.repeat("hashing", slot.shard(), degraded, 1000, keeper::tellRoot);
+        }
+    }
+
+    /**
+     * Renews Raft's connection to a member that answers on another one, but has been silent to all shards for two
+     * rounds. A connection that is only slow to begin is left alone.
+     */
+    private void reconnect() {
+        Set<LedgerPeer> missed = new HashSet<>();
+        Set<LedgerPeer> heard = new HashSet<>(Set.of(node.self()));
+        for (ReplicaSlot slot : slots) {
+            slot.replica().map(ShardReplica::group).ifPresent(group -> {
+                group.silences().forEach((peer, silence) -> (silence.compareTo(node.electionTimeouts(5)) > 0 ? missed : heard).add(peer));
+                if (slot.isLeaderless()) {
+                    missed.addAll(group.members());
+                }
+            });
+        }
+        missed.removeAll(heard);
+        Set<LedgerPeer> before = stuck;
+        missed.removeIf(peer -> !(node.ask(peer, 0, new PeerRequest.ShowCharter()) instanceof PeerReply.Chartered));
+        missed.stream().filter(before::contains).forEach(host::reconnect);
+        missed.removeAll(before);
+        stuck = missed;
+    }
+
+    private void findOtherLedgers() {
+        String others = node.cards().alive()
+                .filter(card -> !card.ledger().isEmpty() && !card.ledger().equals(charter.ledger()))
+                .map(card -> card.peer().name())
+                .limit(5)
+                .collect(Collectors.joining(", "));
+        node.troubles().set(!others.isEmpty(), -1, LedgerTrouble.Cause.OTHER_LEDGER, "the swarm has a second ledger, at " + others);
+    }
+
+    ShardLanes lanes() {
+        return lanes;
+    }
+
+    List<ReplicaSlot> slots() {
+        return slots;
+    }
+
+    LedgerStatus status() {
+        List<LedgerStatus.OfShard> shards = slots.stream()
+                .map(slot -> slot.replica().map(ShardReplica::status).orElseGet(() -> hearsay(slot.shard())))
+                .toList();
+        return new LedgerStatus(charter.ledger(), shards, node.troubles().all());
+    }
+
+    private LedgerStatus.OfShard hearsay(int shard) {
+        String leader = finder.leader(shard).map(LedgerPeer::name).orElse("");
+        List<String> holders = node.cards().holders(charter.ledger(), shard).stream().map(LedgerPeer::name).toList();
+        return new LedgerStatus.OfShard(shard, LedgerStatus.Part.NONE, leader, holders, 0, 0, 0, 0, 0, 0, 0, 0);
+    }
+
+    void close() {
+        lanes.close();
+        // A handover that fails costs the others an election and nothing else, so no result is read.
+        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (ReplicaSlot slot : slots) {
+                var _ = together.submit(() -> {
+                    slot.close();
+                    return slot;
+                });
+            }
+        }
+    }
+}

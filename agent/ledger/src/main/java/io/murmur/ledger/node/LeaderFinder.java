@@ -1,0 +1,72 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.request.ShardRoutes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Sends a request to the member that last answered or was last named. After a failure it tries any member. */
+final class LeaderFinder implements ShardRoutes {
+    private final NodeContext node;
+    private final Charter charter;
+    private final List<ReplicaSlot> slots;
+    private final Function<PeerRequest, CompletableFuture<PeerReply>> local;
+    private final Map<Integer, LedgerPeer> leaders = new ConcurrentHashMap<>();
+
+    LeaderFinder(NodeContext node, Charter charter, List<ReplicaSlot> slots, Function<PeerRequest, CompletableFuture<PeerReply>> local) {
+        this.node = node;
+        this.charter = charter;
+        this.slots = slots;
+        this.local = local;
+    }
+
+    @Override
+    public CompletableFuture<PeerReply> send(int shard, PeerRequest.Body body, Duration timeout) {
+        LedgerPeer peer = slots.get(shard).leading().isPresent() ? node.self() : leader(shard).orElseGet(() -> guess(shard));
+        PeerRequest request = new PeerRequest(peer.id(), charter.ledger(), shard, body);
+        CompletableFuture<PeerReply> sent = peer.equals(node.self())
+                ? local.apply(request).orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                : node.links().send(peer.address(), request, timeout);
+        return sent.whenComplete((reply, failure) -> {
+            if (failure != null || reply instanceof PeerReply.Declined) {
+                leaders.remove(shard, peer);
+            } else {
+                leaders.put(shard, reply instanceof PeerReply.Elsewhere(LedgerPeer leader) ? leader : peer);
+            }
+        });
+    }
+
+    Optional<LedgerPeer> leader(int shard) {
+        return Optional.ofNullable(leaders.get(shard));
+    }
+
+    private LedgerPeer guess(int shard) {
+        List<LedgerPeer> known = new ArrayList<>(node.cards().holders(charter.ledger(), shard));
+        slots.get(shard).replica().ifPresent(replica -> known.addAll(replica.group().members()));
+        if (known.isEmpty()) {
+            known.addAll(charter.members().get(shard));
+        }
+        return known.get(ThreadLocalRandom.current().nextInt(known.size()));
+    }
+
+    @Override
+    public void requireMachine(String name) {
+        for (CardTable.Seen seen : node.cards().all()) {
+            if (seen.alive() && !seen.card().machines().contains(name)) {
+                throw new LedgerException(LedgerException.Reason.INVALID, seen.card().peer().name() + " has no state machine " + name);
+            }
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.placement.ShardPlacement;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * How an agent comes to a ledger: it adopts the charter of any agent that has one, or waits for the founders.
+ *
+ * <p>Only the first founder by name writes a charter, and only once. It needs the pledge of every other founder. A
+ * founder pledges to one disk of the first founder, for good. So there is no second charter while any founder keeps
+ * its disk, however the network is cut.
+ */
+final class LedgerFounding {
+    private final NodeContext node;
+    private final LedgerSettings.Layout layout;
+
+    LedgerFounding(NodeContext node) {
+        this.node = node;
+        this.layout = node.settings().founding();
+    }
+
+    /** Tries once. Returns what the agent waits for, which is only of use if it still has no charter. */
+    String advance() throws IOException {
+        List<AgentCard> members = node.cards().alive().filter(card -> !card.ledger().isEmpty()).toList();
+        if (!members.isEmpty()) {
+            LedgerPeer peer = members.get(ThreadLocalRandom.current().nextInt(members.size())).peer();
+            return hear(peer, node.ask(peer, 0, new PeerRequest.ShowCharter()));
+        }
+        if (layout.founders().isEmpty()) {
+            return "no agent of the swarm has a ledger, and this one knows no founders";
+        }
+        List<AgentCard> founders = node.cards().alive().filter(card -> layout.founders().contains(card.peer().name())).toList();
+        List<String> missing = new ArrayList<>(layout.founders());
+        founders.forEach(card -> missing.remove(card.peer().name()));
+        if (!missing.isEmpty()) {
+            return "it waits for the founders " + String.join(", ", missing);
+        }
+        String first = layout.founders().getFirst();
+        return first.equals(node.self().name()) ? found(founders) : "it waits for " + first + " to found it";
+    }
+
+    private String found(List<AgentCard> founders) throws IOException {
+        PeerRequest.Pledge request = new PeerRequest.Pledge(node.self().id(), layout);
+        for (AgentCard founder : founders) {
+            PeerReply reply = founder.peer().equals(node.self()) ? pledge(request) : node.ask(founder.peer(), 0, request);
+            if (!(reply instanceof PeerReply.Done)) {
+                return hear(founder.peer(), reply);
+            }
+        }
+        node.file().adopt(new Charter(MemberFile.randomId(), layout.replicas(), layout.shardBytesMax(),
+                ShardPlacement.plan(founders, layout.shards(), layout.replicas())));
+        return "";
+    }
+
+    private String hear(LedgerPeer peer, PeerReply reply) throws IOException {
+        if (reply instanceof PeerReply.Chartered(Charter charter)) {
+            node.file().adopt(charter);
+        }
+        return reply instanceof PeerReply.Declined(String why) ? peer.name() + ": " + why : "";
+    }
+
+    PeerReply pledge(PeerRequest.Pledge request) throws IOException {
+        if (node.file().charter().isPresent()) {
+            return showCharter();
+        }
+        if (!request.layout().equals(layout)) {
+            return new PeerReply.Declined("it is told other founders, shards, replicas or sizes: " + layout);
+        }
+        return node.file().pledge(request.founder())
+                ? new PeerReply.Done()
+                : new PeerReply.Declined("it is pledged to an earlier founding; if that never ended, empty the founders' directories");
+    }
+
+    PeerReply showCharter() {
+        return node.file().charter().<PeerReply>map(PeerReply.Chartered::new).orElse(new PeerReply.Declined("it has no ledger"));
+    }
+}

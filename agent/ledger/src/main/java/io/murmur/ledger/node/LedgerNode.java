@@ -1,0 +1,144 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.Ledger;
+import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerMachine;
+import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.api.LedgerSwarm;
+import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.link.PeerLinks;
+import io.murmur.ledger.link.SwarmTls;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.request.RoutedLedger;
+import io.murmur.ledger.request.ShardLanes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.jspecify.annotations.Nullable;
+
+/** One agent's part in the ledger, from its start until it is closed. */
+public final class LedgerNode implements AutoCloseable {
+    private final NodeContext node;
+    private final LedgerFounding founding;
+    private final PeerDesk desk;
+    private final RaftHost host;
+    private final Chores chores;
+    private volatile @Nullable JoinedLedger joined;
+    private volatile String awaited = "this agent has just started";
+    private boolean closed;
+
+    private LedgerNode(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines, MemberFile file) throws IOException {
+        GrpcTlsConfig tls = SwarmTls.of(swarm::secrets);
+        CardTable cards = new CardTable(swarm, settings.pacing().replaceAfter());
+        node = new NodeContext(settings, machines, file, cards, new PeerLinks(tls), new TroubleBoard(swarm::observe), swarm::observe);
+        founding = new LedgerFounding(node);
+        desk = new PeerDesk(node, founding);
+        host = new RaftHost(settings, file.self(), tls, PeerLinks.service(desk::answer));
+        chores = new Chores(node.troubles());
+    }
+
+    /**
+     * Opens the directory and listens. It does not wait for other agents.
+     *
+     * @throws IOException with one line for the operator, if the directory or the address cannot be used
+     * @throws IllegalArgumentException if a state machine has no proper name of its own
+     */
+    public static LedgerNode start(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines) throws IOException {
+        Set<String> names = new HashSet<>();
+        for (LedgerMachine machine : machines) {
+            if (!machine.name().matches("[\\w.-]{1,64}") || !names.add(machine.name())) {
+                throw new IllegalArgumentException("a state machine needs a name of its own, of letters, digits and ._-: " + machine.name());
+            }
+        }
+        MemberFile file = new MemberFile(settings);
+        LedgerNode started = null;
+        try {
+            started = new LedgerNode(settings, swarm, List.copyOf(machines), file);
+            started.begin();
+            return started;
+        } catch (IOException | RuntimeException e) {
+            if (started != null) {
+                started.close();
+            }
+            file.close();
+            throw e;
+        }
+    }
+
+    private void begin() throws IOException {
+        host.listen();
+        node.cards().refresh(node.ownCard());
+        node.file().charter().ifPresent(this::join);
+        chores.repeat("reading the swarm", -1, LedgerTrouble.Cause.DEGRADED, 100, () -> node.cards().refresh(node.ownCard()));
+        chores.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep);
+        if (joined == null) {
+            chores.repeat("joining the ledger", -1, LedgerTrouble.Cause.STORAGE, 200, this::seek);
+        }
+    }
+
+    private void seek() throws IOException {
+        if (joined == null) {
+            awaited = founding.advance();
+            node.troubles().set(node.file().charter().isEmpty(), -1, LedgerTrouble.Cause.NOT_FOUNDED, notFounded());
+            node.file().charter().ifPresent(this::join);
+        }
+    }
+
+    private synchronized void join(Charter charter) {
+        if (!closed) {
+            JoinedLedger parts = new JoinedLedger(node, host, charter, desk);
+            desk.serve(parts.slots());
+            joined = parts;
+            parts.start(chores);
+            node.events().accept(new LedgerEvent.Joined(charter.ledger(), charter.shards()));
+        }
+    }
+
+    public Ledger ledger() {
+        return new RoutedLedger(node.settings().name(), this::lanes, this::status, node.settings().pacing().deadline(), "");
+    }
+
+    private ShardLanes lanes() {
+        JoinedLedger parts = joined;
+        if (parts == null) {
+            throw new LedgerException(LedgerException.Reason.UNAVAILABLE, notFounded());
+        }
+        return parts.lanes();
+    }
+
+    private String notFounded() {
+        return "there is no ledger yet: " + awaited;
+    }
+
+    private LedgerStatus status() {
+        JoinedLedger parts = joined;
+        return parts == null ? new LedgerStatus("", List.of(), node.troubles().all()) : parts.status();
+    }
+
+    /** Fails the open requests, hands over the shards that are led here, and stops. The agent stays a member. */
+    @Override
+    public synchronized void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        chores.stop();
+        Optional.ofNullable(joined).ifPresent(JoinedLedger::close);
+        node.links().close();
+        try (MemberFile _ = node.file()) {
+            host.close();
+            chores.awaitEnd();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

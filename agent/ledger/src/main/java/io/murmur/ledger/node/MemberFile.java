@@ -1,0 +1,173 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.ledger.format.FramedFiles;
+import io.murmur.ledger.format.RecordFormat;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.ShardSeat;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.util.FileUtils;
+import java.nio.channels.OverlappingFileLockException;
+
+/** What an agent has promised, in the file {@code member}. Each change is on the disk before it is seen. */
+final class MemberFile implements AutoCloseable {
+
+    /**
+     * The content.
+     *
+     * @param pledged the only member that this one lets found a ledger, or empty
+     * @param charter none or one
+     */
+    record Promises(LedgerPeer self, boolean durable, String pledged, List<Charter> charter, List<ShardSeat> seats) {}
+
+    private static final RecordFormat<Promises> FORMAT = new RecordFormat<>(Promises.class);
+
+    private final Path directory;
+    private final FileChannel lock;
+    private volatile Promises promises;
+
+    MemberFile(LedgerSettings settings) throws IOException {
+        directory = Files.createDirectories(settings.directory());
+        lock = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        LedgerPeer fresh = new LedgerPeer(settings.name() + "~" + randomId(), settings.advertised());
+        promises = new Promises(fresh, settings.durable(), "", List.of(), List.of());
+        try {
+            requireAlone();
+            load(settings);
+        } catch (IOException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    static String randomId() {
+        return HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+    }
+
+    private void requireAlone() throws IOException {
+        try {
+            if (lock.tryLock() == null) {
+                throw new OverlappingFileLockException();
+            }
+        } catch (OverlappingFileLockException e) {
+            throw new IOException("another agent uses " + directory, e);
+        }
+    }
+
+    private void load(LedgerSettings settings) throws IOException {
+        Path file = directory.resolve("member");
+        Path shards = directory.resolve(RaftHost.SHARDS);
+        Promises found = Files.exists(file) ? FramedFiles.read(file, FORMAT).getFirst() : null;
+        require(found != null || FramedFiles.list(shards, "").isEmpty(), "has shards, but no file \"member\"");
+        if (found == null || !found.durable) {
+            FileUtils.deleteFully(shards);
+            save(promises);
+            return;
+        }
+        promises = found;
+        require(settings.durable(), "holds a durable ledger, and this agent is told to keep none");
+        require(self().name().equals(settings.name()) && self().address().equals(settings.advertised()),
+                "belongs to " + self().name() + " at " + self().address() + ", not to " + settings.name() + " at " + settings.advertised());
+        for (ShardSeat seat : seats()) {
+            require(Files.isDirectory(folder(seat.shard())), "has lost shard " + seat.shard());
+        }
+    }
+
+    private void require(boolean condition, String otherwise) throws IOException {
+        if (!condition) {
+            throw new IOException(directory + " " + otherwise + "; with an empty directory the agent joins as a new member");
+        }
+    }
+
+    LedgerPeer self() {
+        return promises.self;
+    }
+
+    Optional<Charter> charter() {
+        List<Charter> known = promises.charter;
+        return known.isEmpty() ? Optional.empty() : Optional.of(known.getFirst());
+    }
+
+    /** Returns the id of the ledger, or empty. */
+    String ledger() {
+        return charter().map(Charter::ledger).orElse("");
+    }
+
+    List<ShardSeat> seats() {
+        return promises.seats;
+    }
+
+    Optional<ShardSeat> seat(int shard) {
+        return seats().stream().filter(seat -> seat.shard() == shard).findAny();
+    }
+
+    /** Returns whether this member is pledged to a founder now. It pledges only once. */
+    synchronized boolean pledge(String founder) throws IOException {
+        if (promises.pledged.isEmpty() && charter().isEmpty()) {
+            save(new Promises(self(), promises.durable, founder, List.of(), List.of()));
+        }
+        return promises.pledged.equals(founder);
+    }
+
+    /** Joins a ledger, and takes the seats that its charter gives this member. */
+    synchronized void adopt(Charter charter) throws IOException {
+        List<ShardSeat> seats = new ArrayList<>();
+        for (int shard = 0; shard < charter.shards(); shard++) {
+            if (charter.members().get(shard).contains(self())) {
+                makeEmpty(RaftHost.folder(directory, charter, shard));
+                seats.add(new ShardSeat(shard, 0, 0));
+            }
+        }
+        save(new Promises(self(), promises.durable, promises.pledged, List.of(charter), seats));
+    }
+
+    synchronized void take(ShardSeat seat) throws IOException {
+        makeEmpty(folder(seat.shard()));
+        replace(seat.shard(), Stream.of(seat));
+    }
+
+    /** Gives up a seat and deletes its replica, which must be stopped. */
+    synchronized void leave(int shard) throws IOException {
+        replace(shard, Stream.of());
+        FileUtils.deleteFully(folder(shard));
+    }
+
+    private void replace(int shard, Stream<ShardSeat> with) throws IOException {
+        List<ShardSeat> seats = Stream.concat(seats().stream().filter(seat -> seat.shard() != shard), with).toList();
+        save(new Promises(self(), promises.durable, promises.pledged, promises.charter, seats));
+    }
+
+    private Path folder(int shard) {
+        return RaftHost.folder(directory, charter().orElseThrow(), shard);
+    }
+
+    private void makeEmpty(Path folder) throws IOException {
+        FileUtils.deleteFully(folder);
+        Files.createDirectories(folder);
+        FramedFiles.force(directory.resolve(RaftHost.SHARDS));
+    }
+
+    private void save(Promises next) throws IOException {
+        Path draft = directory.resolve("member.draft");
+        FramedFiles.write(draft, FORMAT, List.of(next));
+        FramedFiles.publish(draft, directory.resolve("member"));
+        promises = next;
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

@@ -1,0 +1,37 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.api.LedgerMachine;
+import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.ledger.link.PeerLinks;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.raft.ShardSeat;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** What all parts of one agent's ledger share. */
+record NodeContext(LedgerSettings settings, List<LedgerMachine> machines, MemberFile file, CardTable cards, PeerLinks links,
+        TroubleBoard troubles, Consumer<LedgerEvent> events) {
+
+    LedgerPeer self() {
+        return file.self();
+    }
+
+    AgentCard ownCard() {
+        return new AgentCard(self(), settings.zone(), file.ledger(), file.seats().stream().map(ShardSeat::shard).toList(),
+                machines.stream().map(LedgerMachine::name).toList());
+    }
+
+    Duration electionTimeouts(int count) {
+        return settings.pacing().electionTimeout().multipliedBy(count);
+    }
+
+    /** Asks another agent and waits. */
+    PeerReply ask(LedgerPeer peer, int shard, PeerRequest.Body body) {
+        return links.ask(peer.address(), new PeerRequest(peer.id(), file.ledger(), shard, body), Duration.ofSeconds(5));
+    }
+}

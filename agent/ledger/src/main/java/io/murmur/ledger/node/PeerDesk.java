@@ -1,0 +1,94 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerProof;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.ShardReplica;
+import io.murmur.ledger.state.Parcel;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/** Answers the requests of other agents, and those of this one if it leads. It never blocks its caller. */
+final class PeerDesk {
+    private static final int WAITING_MAX = 16_384;
+
+    private final NodeContext node;
+    private final LedgerFounding founding;
+    private final Semaphore room = new Semaphore(WAITING_MAX);
+    private volatile List<ReplicaSlot> slots = List.of();
+
+    PeerDesk(NodeContext node, LedgerFounding founding) {
+        this.node = node;
+        this.founding = founding;
+    }
+
+    void serve(List<ReplicaSlot> all) {
+        slots = all;
+    }
+
+    CompletableFuture<PeerReply> answer(PeerRequest request) {
+        if (!request.to().equals(node.self().id())) {
+            return decline("another member has its address now");
+        }
+        return switch (request.body()) {
+            case PeerRequest.ShowCharter _ -> CompletableFuture.completedFuture(founding.showCharter());
+            case PeerRequest.Pledge pledge -> aside(() -> founding.pledge(pledge));
+            case PeerRequest.Invite invite -> atSlot(request, slot -> aside(() -> slot.invite(invite)));
+            case PeerRequest.Dismiss dismiss -> atSlot(request, slot -> aside(() -> slot.dismiss(dismiss)));
+            case PeerRequest.Submit(Parcel parcel) -> atLeader(request, replica -> replica.submit(parcel));
+            case PeerRequest.Follow(String prefix, long after) ->
+                atLeader(request, replica -> aside(() -> new PeerReply.Changes(replica.follow(prefix, after))));
+            case PeerRequest.Prove(String key, long position) ->
+                atLeader(request, replica -> aside(() -> prove(replica, key, position)));
+        };
+    }
+
+    
+
+    private static PeerReply prove(ShardReplica replica, String key, long position) {
+        LedgerProof proof = replica.readTree(position, tree -> tree.prove(key));
+        return proof.root().position() < position ? new PeerReply.Declined("it is behind") : new PeerReply.Proven(proof);
+    }
+
+    private CompletableFuture<PeerReply> atSlot(PeerRequest request, Function<ReplicaSlot, CompletableFuture<PeerReply>> action) {
+        boolean known = request.ledger().equals(node.file().ledger()) && request.shard() >= 0 && request.shard() < slots.size();
+        return known ? action.apply(slots.get(request.shard())) : decline(node.self().name() + " has not joined this ledger");
+    }
+
+    private CompletableFuture<PeerReply> atLeader(PeerRequest request, Function<ShardReplica, CompletableFuture<PeerReply>> action) {
+        return atSlot(request, slot -> slot.leading().map(action).orElseGet(() -> redirect(slot)));
+    }
+
+    private static CompletableFuture<PeerReply> redirect(ReplicaSlot slot) {
+        Optional<LedgerPeer> leader = slot.replica().flatMap(replica -> replica.group().leader());
+        return leader.isEmpty() ? decline("it has no leader") : CompletableFuture.completedFuture(new PeerReply.Elsewhere(leader.get()));
+    }
+
+    private CompletableFuture<PeerReply> aside(Callable<PeerReply> work) {
+        if (!room.tryAcquire()) {
+            return decline("too many requests wait at " + node.self().name());
+        }
+        return CompletableFuture.supplyAsync(() -> {
+            try {
+                return work.call();
+            } catch (LedgerException e) {
+                return new PeerReply.Rejected(e.reason(), e.getMessage());
+            } catch (Exception e) {
+                return new PeerReply.Declined(RaftHost.describe(e));
+            } finally {
+                room.release();
+            }
+        }, Thread::startVirtualThread);
+    }
+
+    private static CompletableFuture<PeerReply> decline(String why) {
+        return CompletableFuture.completedFuture(new PeerReply.Declined(why));
+    }
+}

@@ -1,0 +1,171 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.ShardGroup;
+import io.murmur.ledger.raft.ShardReplica;
+import io.murmur.ledger.raft.ShardSeat;
+import io.murmur.ledger.state.ShardState;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** This agent's place for one shard. While the agent has a seat there, it keeps a replica running if the disk allows. */
+final class ReplicaSlot {
+    private static final String SOURCE = "replica";
+
+    /** With less room, Ratis may fail to record a vote. It does not recover from that by itself. */
+    private static final long STOP_BYTES = 64 << 10;
+
+    private static final long START_BYTES = 2 << 20;
+    private static final long RESTART_NANOS = 2_000_000_000;
+
+    private final NodeContext node;
+    private final RaftHost host;
+    private final Charter charter;
+    private final int shard;
+    private volatile @Nullable ShardReplica replica;
+    private volatile long ledNanos = System.nanoTime();
+    private long triedNanos = System.nanoTime() - RESTART_NANOS;
+    private boolean closed;
+
+    ReplicaSlot(NodeContext node, RaftHost host, Charter charter, int shard) {
+        this.node = node;
+        this.host = host;
+        this.charter = charter;
+        this.shard = shard;
+    }
+
+    int shard() {
+        return shard;
+    }
+
+    Optional<ShardReplica> replica() {
+        return Optional.ofNullable(replica);
+    }
+
+    Optional<ShardReplica> leading() {
+        return replica().filter(running -> running.group().isLedHere());
+    }
+
+    /** Returns whether a replica here has known no leader for longer than an election takes. */
+    boolean isLeaderless() {
+        return System.nanoTime() - ledNanos > node.electionTimeouts(5).toNanos();
+    }
+
+    /** Starts or stops the replica as its seat and its disk ask, and reports its troubles. */
+    synchronized void tend() throws IOException {
+        Optional<ShardSeat> seat = node.file().seat(shard);
+        if (seat.isPresent() && !closed) {
+            try {
+                keepRunning(seat.get());
+            } catch (IOException e) {
+                node.troubles().raise(SOURCE, shard, LedgerTrouble.Cause.STORAGE, "the replica is stopped: " + RaftHost.describe(e));
+                stop();
+            }
+        }
+        ShardReplica running = replica;
+        if (running == null || running.group().leader().isPresent() || running.group().part() == LedgerStatus.Part.JOINING) {
+            ledNanos = System.nanoTime();
+        }
+        node.troubles().set(isLeaderless(), shard, LedgerTrouble.Cause.NO_LEADER, "no leader: a majority of its members is out of reach");
+        node.troubles().set(running != null && running.read(ShardState::bytes) > charter.shardBytesMax() / 10 * 9,
+                shard, LedgerTrouble.Cause.NEARLY_FULL, "it holds more than nine tenths of what it may");
+    }
+
+    private void keepRunning(ShardSeat seat) throws IOException {
+        ShardReplica running = replica;
+        boolean rested = System.nanoTime() - triedNanos >= RESTART_NANOS;
+        requireRoom(running == null ? START_BYTES : STOP_BYTES);
+        if (running == null) {
+            if (rested) {
+                start(seat);
+            }
+        } else if (running.failure().isPresent()) {
+            throw new IOException(running.failure().get());
+        } else if (running.isClosed()) {
+            triedNanos = System.nanoTime();
+            stop();
+        } else if (rested) {
+            node.troubles().clear(SOURCE, shard);
+        }
+    }
+
+    /** Takes a seat that a leader offers. */
+    synchronized PeerReply invite(PeerRequest.Invite invite) throws IOException {
+        
+        requireRoom(START_BYTES);
+        // An invited agent is no member, so what an earlier replica has left is of no use. It may even be damaged.
+        if (!(dismiss(new PeerRequest.Dismiss(invite.index())) instanceof PeerReply.Done)) {
+            return new PeerReply.Declined("the invitation is outdated");
+        }
+        ShardSeat seat = new ShardSeat(shard, invite.term(), invite.index());
+        node.file().take(seat);
+        start(seat);
+        return new PeerReply.Done();
+    }
+
+    /** Deletes the replica, unless this agent was invited after the leader found it to be no member. */
+    synchronized PeerReply dismiss(PeerRequest.Dismiss dismiss) throws IOException {
+        Optional<ShardSeat> seat = node.file().seat(shard);
+        if (closed || seat.filter(taken -> taken.index() >= dismiss.index()).isPresent()
+                || replica().filter(running -> running.group().membersIndex() > dismiss.index()).isPresent()) {
+            return new PeerReply.Declined("the request is outdated");
+        }
+        if (seat.isPresent()) {
+            stop();
+            node.file().leave(shard);
+            node.troubles().clear(SOURCE, shard);
+        }
+        return new PeerReply.Done();
+    }
+
+    void compact() throws IOException {
+        ShardReplica running = replica;
+        try {
+            if (running != null) {
+                running.compact(node.settings().pacing().snapshotEntries());
+            }
+        } catch (IOException e) {
+            if (running != null && !running.isClosed()) {
+                throw e;
+            }
+        }
+    }
+
+    /** Stops for good. A leader first hands over, which spares the shard an election timeout. */
+    synchronized void close() throws IOException {
+        closed = true;
+        try {
+            Optional<ShardGroup> group = leading().map(ShardReplica::group);
+            var successor = group.flatMap(led -> led.silences().entrySet().stream().min(Map.Entry.comparingByValue()));
+            if (successor.isPresent() && successor.get().getValue().compareTo(node.electionTimeouts(1)) < 0) {
+                group.orElseThrow().handOver(successor.get().getKey());
+            }
+        } finally {
+            stop();
+        }
+    }
+
+    private void start(ShardSeat seat) throws IOException {
+        triedNanos = System.nanoTime();
+        replica = host.open(charter, seat, node.machines(), node.events());
+        ledNanos = System.nanoTime();
+    }
+
+    private void stop() throws IOException {
+        replica = null;
+        host.stop(charter, shard);
+    }
+
+    private void requireRoom(long bytes) throws IOException {
+        if (node.settings().directory().toFile().getUsableSpace() < bytes) {
+            throw new IOException("the disk of " + node.settings().directory() + " is full or gone");
+        }
+    }
+}

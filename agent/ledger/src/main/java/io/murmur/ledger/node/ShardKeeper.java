@@ -1,0 +1,86 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.api.LedgerRoot;
+import io.murmur.ledger.api.LedgerSession;
+import io.murmur.ledger.raft.ShardReplica;
+import io.murmur.ledger.request.RequestTerms;
+import io.murmur.ledger.request.ShardCalls;
+import io.murmur.ledger.request.TwoPhaseCommit;
+import io.murmur.ledger.state.KeyTree;
+import io.murmur.ledger.state.OpenTransaction;
+import io.murmur.ledger.state.ShardCommand;
+import io.murmur.ledger.state.ShardState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A leader's care for the state of its shard: its clock, what dead agents have left behind, and its root. */
+final class ShardKeeper {
+
+    /** A transaction that is open for this long counts as left by its agent. */
+    private static final long ABANDONED_MILLIS = 2000;
+
+    private final NodeContext node;
+    private final ReplicaSlot slot;
+    private final ShardCalls calls;
+    private final Set<Long> resolving = ConcurrentHashMap.newKeySet();
+    private long rootedPosition = -1;
+    private long nextRootNanos = System.nanoTime();
+
+    ShardKeeper(NodeContext node, ReplicaSlot slot, ShardCalls calls) {
+        this.node = node;
+        this.slot = slot;
+        this.calls = calls;
+    }
+
+    void tend() {
+        slot.leading().ifPresent(replica -> {
+            List<LedgerSession> sessions = replica.read(ShardState::sessions);
+            List<OpenTransaction> open = replica.read(ShardState::transactions);
+            RequestTerms terms = RequestTerms.within(Duration.ofSeconds(1));
+            if (!sessions.isEmpty() || !open.isEmpty()) {
+                var _ = calls.mark(slot.shard(), terms);
+            }
+            for (LedgerSession session : sessions) {
+                if (isDead(session.owner())) {
+                    var _ = calls.submit(slot.shard(), new ShardCommand.CloseSession(session.id()), terms);
+                }
+            }
+            long now = replica.read(ShardState::nowMillis);
+            open.stream().filter(each -> now - each.sinceMillis() > ABANDONED_MILLIS).forEach(this::resolve);
+        });
+    }
+
+    private boolean isDead(String agent) {
+        return node.cards().named(agent).filter(seen -> !seen.alive()).isPresent();
+    }
+
+    private void resolve(OpenTransaction transaction) {
+        if (resolving.add(transaction.id())) {
+            var _ = TwoPhaseCommit.resolve(calls, transaction.id(), transaction.shards())
+                    .whenComplete((_, _) -> resolving.remove(transaction.id()))
+                    .thenAccept(committed -> node.events().accept(new LedgerEvent.Recovered(slot.shard(), committed)));
+        }
+    }
+
+    /** Tells the root if it is new. Hashing takes a tenth of the time at most, so roots get rarer under load. */
+    void tellRoot() {
+        Optional<ShardReplica> leading = slot.leading();
+        if (leading.isEmpty()) {
+            slot.replica().ifPresent(ShardReplica::dropTree);
+            rootedPosition = -1;
+            return;
+        }
+        long began = System.nanoTime();
+        long position = leading.get().read(ShardState::position);
+        if (position != rootedPosition && began - nextRootNanos >= 0) {
+            LedgerRoot root = leading.get().readTree(position, KeyTree::root);
+            rootedPosition = root.position();
+            nextRootNanos = began + 10 * (System.nanoTime() - began);
+            node.events().accept(new LedgerEvent.Rooted(root));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.placement.ShardPlacement;
+import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.ShardGroup;
+import io.murmur.ledger.raft.ShardReplica;
+import io.murmur.ledger.raft.ShardSeat;
+import io.murmur.ledger.state.Parcel;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** A leader's care for the members of its shard: it moves them towards the plan, one at a time. */
+final class ShardMover {
+    private static final int FAILURES_MAX = 3;
+
+private final NodeContext node;
+    private final Charter charter;
+    private final ReplicaSlot slot;
+    private final Duration replaceAfter;
+    private final long sender = new SecureRandom().nextLong();
+    private long sequence;
+private int failures;
+
+    /** The agents that failed as members or newcomers, and when. The plan leaves them out for a while. */
+    private final Map<LedgerPeer, Long> shunned = new HashMap<>();
+
+    ShardMover(NodeContext node, Charter charter, ReplicaSlot slot) {
+        this.node = node;
+        this.charter = charter;
+        this.slot = slot;
+        this.replaceAfter = node.settings().pacing().replaceAfter();
+    }
+
+    void tend() throws IOException {
+        Optional<ShardReplica> leading = slot.leading();
+        Map<LedgerPeer, Duration> silences = leading.map(replica -> replica.group().silences()).orElse(Map.of());
+        Set<LedgerPeer> silent = longerThan(silences, node.electionTimeouts(2));
+        Set<LedgerPeer> missed = longerThan(silences, node.electionTimeouts(5));
+        node.troubles().set(!missed.isEmpty(), slot.shard(), LedgerTrouble.Cause.DEGRADED,
+                "no answer from " + missed.stream().map(LedgerPeer::name).sorted().collect(Collectors.joining(", ")));
+        shunned.values().removeIf(since -> System.nanoTime() - since > replaceAfter.toNanos());
+        if (leading.isEmpty() || !leading.get().group().isSettled()) {
+            return;
+        }
+        ShardReplica replica = leading.get();
+        List<LedgerPeer> members = replica.group().members();
+        members.forEach(shunned::remove);
+        longerThan(silences, replaceAfter).forEach(peer -> shunned.put(peer, System.nanoTime()));
+        List<LedgerPeer> planned = plan(members, silent);
+        // Agents that start together are awaited, so that a replica moves once.
+        Optional<ShardPlacement.Swap> swap = ShardPlacement.next(members, silent, planned)
+                .filter(_ -> !silent.isEmpty() || node.cards().calm().compareTo(node.electionTimeouts(5)) > 0);
+        if (swap.isEmpty()) {
+            dismissOthers(replica, members);
+        } else if (swap.get().out().equals(node.self()) && members.size() > 1) {
+            replica.group().handOver(members.stream()
+                    .filter(member -> !member.equals(node.self()))
+                    .max(Comparator.comparing(planned::contains))
+                    .orElseThrow());
+        } else {
+            move(replica, members, swap.get());
+        }
+    }
+
+    /**
+     * Of a member, Raft knows better than gossip whether it is there. Other agents count until they have been dead for
+     * as long as a member may be, so that a restart moves nothing.
+     */
+    private List<LedgerPeer> plan(List<LedgerPeer> members, Set<LedgerPeer> silent) {
+        Map<String, AgentCard> fit = new TreeMap<>();
+        for (CardTable.Seen seen : node.cards().all()) {
+            LedgerPeer peer = seen.card().peer();
+            if (members.contains(peer) || (seen.card().ledger().equals(charter.ledger())
+                    && (seen.alive() || seen.age().compareTo(replaceAfter) < 0))) {
+                fit.put(peer.name(), seen.card());
+            }
+        }
+        for (LedgerPeer member : members) {
+            AgentCard card = fit.get(member.name());
+            // A silent member whose agent has a new disk will never return, so it is not waited for.
+            if (card == null || (!card.peer().equals(member) && !silent.contains(member))) {
+                fit.put(member.name(), new AgentCard(member, "", charter.ledger(), List.of(), List.of()));
+            }
+        }
+        fit.values().removeIf(card -> shunned.containsKey(card.peer()));
+        return ShardPlacement.plan(fit.values(), charter.shards(), charter.replicas()).get(slot.shard());
+    }
+
+    private void move(ShardReplica replica, List<LedgerPeer> members, ShardPlacement.Swap swap) throws IOException {
+        long began = System.nanoTime();
+        Optional<ShardSeat> now = confirm(replica, members);
+        if (now.isEmpty()) {
+            return;
+        }
+        try {
+            PeerRequest.Body invite = new PeerRequest.Invite(now.get().term(), now.get().index());
+            if (node.ask(swap.in(), slot.shard(), invite) instanceof PeerReply.Declined(String why)) {
+                throw new IOException(why);
+            }
+            if (replica.group().term() == now.get().term()) {
+                replica.group().swap(members, swap);
+                node.events().accept(new LedgerEvent.Moved(slot.shard(), swap.out().name(), swap.in().name(), System.nanoTime() - began));
+            }
+        } catch (IOException e) {
+            if (++failures >= FAILURES_MAX) {
+                failures = 0;
+                shunned.put(swap.in(), System.nanoTime());
+            }
+            throw new IOException(swap.in().name() + " cannot take over from " + swap.out().name() + ": " + RaftHost.describe(e));
+        }
+        failures = 0;
+    }
+
+    private void dismissOthers(ShardReplica replica, List<LedgerPeer> members) {
+        for (LedgerPeer holder : node.cards().holders(charter.ledger(), slot.shard())) {
+            if (!members.contains(holder) && node.cards().named(holder.name()).filter(CardTable.Seen::alive).isPresent()) {
+                confirm(replica, members).ifPresent(now -> node.ask(holder, slot.shard(), new PeerRequest.Dismiss(now.index())));
+            }
+        }
+    }
+
+    /** Commits an entry, and returns a place in the log at which this agent surely led these members. */
+    private Optional<ShardSeat> confirm(ShardReplica replica, List<LedgerPeer> members) {
+        ShardGroup group = replica.group();
+        long term = group.term();
+        boolean committed = replica.submit(new Parcel(sender, ++sequence, List.of(), List.of()))
+                .orTimeout(5, TimeUnit.SECONDS)
+                .handle((reply, _) -> reply instanceof PeerReply.Answered)
+                .join();
+        long index = group.commitIndex();
+        boolean same = group.members().equals(members) && group.isSettled() && group.isLedHere() && group.term() == term;
+        return committed && same ? Optional.of(new ShardSeat(slot.shard(), term, index)) : Optional.empty();
+    }
+
+    private static Set<LedgerPeer> longerThan(Map<LedgerPeer, Duration> silences, Duration limit) {
+        return silences.entrySet().stream().filter(each -> each.getValue().compareTo(limit) > 0).map(Map.Entry::getKey).collect(Collectors.toSet());
+    }
+}

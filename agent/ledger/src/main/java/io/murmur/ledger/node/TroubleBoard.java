@@ -1,0 +1,42 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.api.LedgerTrouble;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** The present troubles. Each has a source, which sets and clears it, and is told as an event when it begins. */
+final class TroubleBoard {
+    private final Map<String, LedgerTrouble> present = new ConcurrentHashMap<>();
+    private final Consumer<LedgerEvent> events;
+
+    TroubleBoard(Consumer<LedgerEvent> events) {
+        this.events = events;
+    }
+
+    void raise(String source, int shard, LedgerTrouble.Cause cause, String message) {
+        LedgerTrouble trouble = new LedgerTrouble(cause, shard, shard < 0 ? message : "shard " + shard + ": " + message);
+        if (present.put(source + shard, trouble) == null) {
+            events.accept(new LedgerEvent.Troubled(trouble));
+        }
+    }
+
+    void clear(String source, int shard) {
+        present.remove(source + shard);
+    }
+
+    void set(boolean troubled, int shard, LedgerTrouble.Cause cause, String message) {
+        if (troubled) {
+            raise(cause.name(), shard, cause, message);
+        } else {
+            clear(cause.name(), shard);
+        }
+    }
+
+    List<LedgerTrouble> all() {
+        return List.copyOf(new TreeMap<>(present).values());
+    }
+}

@@ -1,0 +1,67 @@
+package io.murmur.ledger.placement;
+
+import io.murmur.ledger.state.Sharding;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Where replicas belong, and the next step towards that. Each leader computes it alone; equal cards give equal plans.
+ *
+ * <p>It is rendezvous hashing with bounded loads. A replica goes to a zone that its shard uses least, there to an
+ * agent below its even share, and among those to the one with the highest hash. So a new agent moves few replicas.
+ */
+public final class ShardPlacement {
+
+    /** One member gives its place to another. */
+    public record Swap(LedgerPeer out, LedgerPeer in) {}
+
+    private ShardPlacement() {}
+
+    /** Returns the members of each shard. They are fewer than {@code replicas} only if the agents are. */
+    public static List<List<LedgerPeer>> plan(Collection<AgentCard> agents, int shards, int replicas) {
+        int share = Math.max(1, shards * replicas / Math.max(1, agents.size()));
+        Map<LedgerPeer, Integer> loads = new HashMap<>();
+        List<List<LedgerPeer>> plan = new ArrayList<>();
+        for (int shard = 0; shard < shards; shard++) {
+            String salt = shard + "/";
+            List<AgentCard> free = new ArrayList<>(agents);
+            List<String> zones = new ArrayList<>();
+            List<LedgerPeer> members = new ArrayList<>();
+            Comparator<AgentCard> bestFirst = Comparator.<AgentCard>comparingInt(
+                            agent -> agent.zone().isEmpty() ? 0 : Collections.frequency(zones, agent.zone()))
+                    .thenComparingInt(agent -> Math.max(share - 1, loads.getOrDefault(agent.peer(), 0)))
+                    .thenComparingLong(agent -> ~Sharding.hash(salt + agent.peer().name()));
+            while (members.size() < replicas && !free.isEmpty()) {
+                AgentCard best = Collections.min(free, bestFirst);
+                free.remove(best);
+                zones.add(best.zone());
+                members.add(best.peer());
+                loads.merge(best.peer(), 1, Integer::sum);
+            }
+            plan.add(members);
+        }
+        return plan;
+    }
+
+    /**
+     * Returns the next swap. The number of members never changes. A silent member goes first, and one that answers
+     * only goes if all do. So a newcomer that fails at once cannot cost the quorum.
+     */
+    public static Optional<Swap> next(List<LedgerPeer> members, Set<LedgerPeer> silent, List<LedgerPeer> planned) {
+        if (2 * silent.size() >= members.size()) {
+            return Optional.empty();
+        }
+        Optional<LedgerPeer> in = planned.stream().filter(peer -> !members.contains(peer)).findFirst();
+        return members.stream()
+                .filter(member -> !planned.contains(member) && (silent.isEmpty() || silent.contains(member)))
+                .findFirst()
+                .flatMap(out -> in.map(newcomer -> new Swap(out, newcomer)));
+    }
+}

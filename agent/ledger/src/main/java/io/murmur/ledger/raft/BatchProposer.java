@@ -1,0 +1,133 @@
+package io.murmur.ledger.raft;
+
+import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.state.LogBatch;
+import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.ShardAnswer;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+
+/**
+ * Turns the parcels that reach a leader into entries of its log. One entry is under way at a time, and the next takes
+ * all that arrived meanwhile. So a lone request waits for nothing, and under load many share one sync of the disk.
+ */
+final class BatchProposer {
+    private static final int BATCH_BYTES = 1 << 20;
+    private static final int QUEUE_BYTES_MAX = 32 << 20;
+
+    private record Offered(Parcel parcel, int weight, CompletableFuture<PeerReply> reply) {}
+
+    private final RaftServer.Division division;
+    private final ShardMachine machine;
+    private final Consumer<LedgerEvent> events;
+    private final ClientId client = ClientId.randomId();
+    private final long firstId = new SecureRandom().nextLong();
+    private final AtomicLong calls = new AtomicLong();
+    private final Deque<Offered> queue = new ArrayDeque<>();
+    private int queuedBytes;
+    private boolean busy;
+
+    BatchProposer(RaftServer.Division division, ShardMachine machine, Consumer<LedgerEvent> events) {
+        this.division = division;
+        this.machine = machine;
+        this.events = events;
+    }
+
+    CompletableFuture<PeerReply> offer(Parcel parcel) {
+        Offered offered = new Offered(parcel, parcel.weight(), new CompletableFuture<>());
+        synchronized (this) {
+            if (queuedBytes > QUEUE_BYTES_MAX) {
+                return CompletableFuture.completedFuture(new PeerReply.Declined("the leader is overloaded"));
+            }
+            queue.add(offered);
+            queuedBytes += offered.weight;
+            if (busy) {
+                return offered.reply;
+            }
+            busy = true;
+        }
+        proposeNext();
+        return offered.reply;
+    }
+
+    private synchronized List<Offered> take() {
+        List<Offered> taken = new ArrayList<>();
+        int bytes = 0;
+        while (!queue.isEmpty() && (taken.isEmpty() || bytes + queue.element().weight <= BATCH_BYTES)) {
+            bytes += queue.element().weight;
+            taken.add(queue.remove());
+        }
+        queuedBytes -= bytes;
+        busy = !taken.isEmpty();
+        return taken;
+    }
+
+    private void proposeNext() {
+        List<Offered> taken = take();
+        if (taken.isEmpty()) {
+            return;
+        }
+        long call = calls.incrementAndGet();
+        long term = division.getInfo().getCurrentTerm();
+        long began = System.nanoTime();
+        LogBatch batch = new LogBatch(firstId + call, term, began / 1_000_000, taken.stream().map(Offered::parcel).toList());
+        byte[] bytes = LogBatch.FORMAT.encode(batch);
+        CompletableFuture<ShardMachine.Outcome> outcome = machine.expect(batch.id());
+        var _ = outcome.whenComplete((applied, failure) -> {
+            if (failure != null) {
+                taken.forEach(offered -> offered.reply.completeExceptionally(failure));
+                proposeNext();
+                return;
+            }
+            long nanos = System.nanoTime() - began;
+            int commands = answer(taken, applied.answers());
+            proposeNext();
+            events.accept(new LedgerEvent.Committed(
+                    machine.seat().shard(), applied.term(), applied.index(), commands, bytes.length, nanos, batch.traces()));
+        });
+        // Ratis replies after it has applied the entry. So an outcome that is still open then will not come.
+        var _ = append(call, bytes).whenComplete((_, _) -> {
+            if (!outcome.isDone()) {
+                outcome.completeExceptionally(new IOException("the leader has stepped down"));
+            }
+        });
+    }
+
+    private static int answer(List<Offered> taken, List<List<ShardAnswer>> answers) {
+        int commands = 0;
+        for (int i = 0; i < taken.size(); i++) {
+            taken.get(i).reply.complete(new PeerReply.Answered(answers.get(i)));
+            commands += answers.get(i).size();
+        }
+        return commands;
+    }
+
+    private CompletableFuture<RaftClientReply> append(long call, byte[] entry) {
+        try {
+            return division.getRaftServer().submitClientRequestAsync(RaftClientRequest.newBuilder()
+                    .setClientId(client)
+                    .setServerId(division.getId())
+                    .setGroupId(division.getMemberId().getGroupId())
+                    .setCallId(call)
+                    .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
+                    .setType(RaftClientRequest.writeRequestType())
+                    .build());
+        } catch (IOException | RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.murmur.ledger.raft;
+
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import io.murmur.ledger.link.PeerLinks;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+
+/**
+ * Keeps from Ratis the messages that it must not answer.
+ *
+ * <p>Ratis does not check whom a message is for. An agent with a new disk at an old address would acknowledge entries
+ * in the name of its old self, and count twice. Ratis's own services for clients and administrators are closed.
+ */
+final class RaftGate implements ServerInterceptor {
+    private static final String RAFT = "ratis.grpc.RaftServerProtocolService";
+
+    private final ByteString self;
+    private final Map<RaftGroupId, ShardMachine> machines;
+
+    RaftGate(RaftPeerId self, Map<RaftGroupId, ShardMachine> machines) {
+        this.self = self.toByteString();
+        this.machines = machines;
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        String service = call.getMethodDescriptor().getServiceName();
+        if (PeerLinks.SERVICE.equals(service)) {
+            return next.startCall(call, headers);
+        }
+        if (!RAFT.equals(service)) {
+            call.close(Status.UNIMPLEMENTED, new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+        return new SimpleForwardingServerCallListener<>(next.startCall(withPlainVotes(call), headers)) {
+            private boolean refused;
+
+            @Override
+            public void onMessage(Q message) {
+                if (!refused && admits(message)) {
+                    super.onMessage(message);
+                } else if (!refused) {
+                    refused = true;
+                    call.close(Status.FAILED_PRECONDITION.withDescription("no such member here"), new Metadata());
+                }
+            }
+
+            @Override
+            public void onHalfClose() {
+                if (!refused) {
+                    super.onHalfClose();
+                }
+            }
+        };
+    }
+
+    /**
+     * Ratis takes an empty log for a lost disk, and does not count its vote. Here such a voter is a founder that has
+     * missed the first entry, and the quorum may need it. A vote that does not name its log is counted.
+     */
+    private static <Q, A> ServerCall<Q, A> withPlainVotes(ServerCall<Q, A> call) {
+        return new SimpleForwardingServerCall<>(call) {
+            @Override
+            @SuppressWarnings("unchecked") // the copy has the class of the original
+            public void sendMessage(A reply) {
+                super.sendMessage(reply instanceof RequestVoteReplyProto vote ? (A) vote.toBuilder().clearLastEntry().build() : reply);
+            }
+        };
+    }
+
+    boolean admits(Object message) {
+        return switch (message) {
+            case AppendEntriesRequestProto append ->
+                reaches(append.getServerRequest(), machine -> machine.seat().mayFollow(append.getLeaderTerm()));
+            // Ratis would miss a snapshot that arrives while it loads another.
+            case InstallSnapshotRequestProto install ->
+                reaches(install.getServerRequest(), machine -> machine.seat().mayFollow(install.getLeaderTerm()) && !machine.isLoading());
+            case RequestVoteRequestProto vote -> {
+                var last = vote.getCandidateLastEntry();
+                yield reaches(vote.getServerRequest(), machine -> machine.seat().mayVoteFor(last.getTerm(), last.getIndex()));
+            }
+            case StartLeaderElectionRequestProto start -> reaches(start.getServerRequest(), _ -> true);
+            default -> false;
+        };
+    }
+
+    /** After a failed write, Ratis would acknowledge entries that only its cache holds. */
+    private boolean reaches(RaftRpcRequestProto header, Predicate<ShardMachine> condition) {
+        ShardMachine machine = machines.get(RaftGroupId.valueOf(header.getRaftGroupId().getId()));
+        return header.getReplyId().equals(self) && machine != null && machine.failure().isEmpty() && condition.test(machine);
+    }
+}

@@ -1,0 +1,143 @@
+package io.murmur.ledger.raft;
+
+import java.nio.file.FileSystemException;
+import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.api.LedgerMachine;
+import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.state.ShardState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.util.ExitUtils;
+import org.jspecify.annotations.Nullable;
+import static java.util.Objects.requireNonNull;
+
+/** The Raft server of an agent: one port for all its replicas, which start and stop one by one. */
+public final class RaftHost implements AutoCloseable {
+
+    /** The folder of all replicas, inside the ledger's directory. */
+    public static final String SHARDS = "shards";
+
+    private final Map<RaftGroupId, ShardMachine> machines = new ConcurrentHashMap<>();
+    private final LedgerSettings settings;
+    private final RaftServer server;
+
+    public RaftHost(LedgerSettings settings, LedgerPeer self, @Nullable GrpcTlsConfig tls, ServerServiceDefinition service) throws IOException {
+        this.settings = settings;
+        RaftPeerId id = RaftPeerId.valueOf(self.id());
+        Parameters parameters = new Parameters();
+        if (tls != null) {
+            GrpcConfigKeys.TLS.setConf(parameters, tls);
+        }
+        RaftGate gate = new RaftGate(id, machines);
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> builder.addService(service)
+                .intercept(gate)
+                .keepAliveTime(30, TimeUnit.SECONDS));
+        RaftProperties properties = RaftTuning.of(settings);
+        // A new server opens all groups that it finds, and fails if one does. So it is shown their folder afterwards.
+        RaftServerConfigKeys.setStorageDir(properties, List.of(settings.directory().resolve("none").toFile()));
+        server = RaftServer.newBuilder()
+                .setServerId(id)
+                .setProperties(properties)
+                .setParameters(parameters)
+                .setStateMachineRegistry(group -> requireNonNull(machines.get(group)))
+                .build();
+        RaftServerConfigKeys.setStorageDir(server.getProperties(), List.of(settings.directory().resolve(SHARDS).toFile()));
+    }
+
+    public void listen() throws IOException {
+        // Ratis would end the process if the port is taken, and on any thread's uncaught exception.
+        Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
+        ExitUtils.disableSystemExit();
+        Thread.setDefaultUncaughtExceptionHandler(handler);
+        try {
+            server.start();
+        } catch (IOException | RuntimeException e) {
+            throw new IOException("the ledger cannot listen on " + settings.bind().getHostString() + ":"
+                    + settings.bind().getPort() + ": " + describe(e), e);
+        }
+    }
+
+    /** Starts a replica from what its folder holds. */
+    public ShardReplica open(Charter charter, ShardSeat seat, List<LedgerMachine> own, Consumer<LedgerEvent> events) throws IOException {
+        RaftGroupId id = groupId(charter, seat.shard());
+        Path folder = folder(settings.directory(), charter, seat.shard());
+        CrashRepair.repair(folder);
+        ShardMachine machine = new ShardMachine(seat, folder, pieces -> new ShardState(own, charter.shardBytesMax(), pieces), events);
+        machines.put(id, machine);
+        // The first members only count until the log names any.
+        List<LedgerPeer> first = seat.term() == 0 ? charter.members().get(seat.shard()) : List.of();
+        RaftGroup group = RaftGroup.valueOf(id, ShardGroup.toRatis(first));
+        try {
+            require(server.groupManagement(GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false)));
+            return new ShardReplica(server.getDivision(id), machine, charter, events);
+        } catch (IOException | RuntimeException e) {
+            machines.remove(id);
+            machine.unlock();
+            throw new IOException(e);
+        }
+    }
+
+    /** Stops a replica and keeps its folder. */
+    public void stop(Charter charter, int shard) throws IOException {
+        RaftGroupId id = groupId(charter, shard);
+        if (machines.remove(id) != null) {
+            require(server.groupManagement(GroupManagementRequest.newRemove(ClientId.randomId(), server.getId(), 0, id, false, false)));
+        }
+    }
+
+    /** Gives up Raft's connection to a member. After a long cut, TCP and gRPC would wait minutes to try it again. */
+    public void reconnect(LedgerPeer peer) {
+        server.getServerRpc().handleException(RaftPeerId.valueOf(peer.id()), new IOException("silent"), true);
+    }
+
+    @Override
+    public void close() throws IOException {
+        server.close();
+    }
+
+    public static Path folder(Path directory, Charter charter, int shard) {
+        return directory.resolve(SHARDS).resolve(groupId(charter, shard).getUuid().toString());
+    }
+
+    /** Returns the first cause of a failure, in one line. */
+    public static String describe(Throwable failure) {
+        Throwable cause = failure.getCause();
+        String message = failure.getMessage();
+        if (cause != null) {
+            return describe(cause);
+        }
+        return message == null || failure instanceof FileSystemException ? failure.toString() : message.replace('\n', ' ');
+    }
+
+    static void require(RaftClientReply reply) throws IOException {
+        if (!reply.isSuccess()) {
+            throw new IOException("Raft refused", reply.getException());
+        }
+    }
+
+    private static RaftGroupId groupId(Charter charter, int shard) {
+        return RaftGroupId.valueOf(new UUID(HexFormat.fromHexDigitsToLong(charter.ledger()), shard));
+    }
+}

@@ -1,0 +1,118 @@
+package io.murmur.ledger.raft;
+
+import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.placement.ShardPlacement;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.ProtoUtils;
+
+/** The Raft group of a shard as one replica sees it: its members, its leader, and changes of both. */
+public final class ShardGroup {
+    private final RaftServer.Division division;
+
+    ShardGroup(RaftServer.Division division) {
+        this.division = division;
+    }
+
+    public boolean isLedHere() {
+        return division.getInfo().isAlive() && division.getInfo().isLeaderReady();
+    }
+
+    public Optional<LedgerPeer> leader() {
+        return Optional.ofNullable(division.getInfo().getLeaderId())
+                .filter(_ -> division.getInfo().isAlive())
+                .map(id -> division.getRaftConf().getPeer(id))
+                .map(ShardGroup::fromRatis);
+    }
+
+    /** Returns the members. During a change, these are the old and the new ones. */
+    public List<LedgerPeer> members() {
+        return division.getRaftConf().getAllPeers().stream()
+                .map(ShardGroup::fromRatis)
+                .distinct()
+                .sorted(Comparator.comparing(LedgerPeer::id))
+                .toList();
+    }
+
+    /** Returns the index of the entry that names the members. */
+    public long membersIndex() {
+        return division.getRaftConf().getLogEntryIndex();
+    }
+
+    /** Returns whether no change of the members is under way. */
+    public boolean isSettled() {
+        RaftConfiguration members = division.getRaftConf();
+        return members.getPreviousPeers().isEmpty() && members.getLogEntryIndex() <= commitIndex();
+    }
+
+    public long term() {
+        return division.getInfo().getCurrentTerm();
+    }
+
+    public long commitIndex() {
+        return division.getRaftLog().getLastCommittedIndex();
+    }
+
+    public LedgerStatus.Part part() {
+        DivisionInfo info = division.getInfo();
+        if (info.isLeader()) {
+            return LedgerStatus.Part.LEADER;
+        }
+        if (division.getRaftConf().getPeer(division.getId()) == null) {
+            return LedgerStatus.Part.JOINING;
+        }
+        return info.isCandidate() ? LedgerStatus.Part.CANDIDATE : LedgerStatus.Part.FOLLOWER;
+    }
+
+    /** Returns for how long each follower has not answered. Only a leader has followers. */
+    public Map<LedgerPeer, Duration> silences() {
+        Map<LedgerPeer, Duration> silences = new LinkedHashMap<>();
+        for (ServerRpcProto follower : division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
+            silences.put(fromRatis(ProtoUtils.toRaftPeer(follower.getId())), Duration.ofMillis(follower.getLastRpcElapsedTimeMs()));
+        }
+        return silences;
+    }
+
+    /** Brings the newcomer up to date and changes the members by joint consensus, if they are still these. */
+    public void swap(List<LedgerPeer> members, ShardPlacement.Swap swap) throws IOException {
+        List<LedgerPeer> next = new ArrayList<>(members);
+        next.set(next.indexOf(swap.out()), swap.in());
+        var change = SetConfigurationRequest.Arguments.newBuilder()
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .setServersInCurrentConf(toRatis(members))
+                .setServersInNewConf(toRatis(next))
+                .build();
+        RaftHost.require(division.getRaftServer().setConfiguration(
+                new SetConfigurationRequest(ClientId.randomId(), division.getId(), division.getMemberId().getGroupId(), 0, change)));
+    }
+
+    /** Hands the leadership to a follower, without waiting for an election timeout. */
+    public void handOver(LedgerPeer successor) throws IOException {
+        RaftHost.require(division.getRaftServer().transferLeadership(new TransferLeadershipRequest(ClientId.randomId(),
+                division.getId(), division.getMemberId().getGroupId(), 0, RaftPeerId.valueOf(successor.id()), 1000)));
+    }
+
+    static List<RaftPeer> toRatis(List<LedgerPeer> peers) {
+        return peers.stream().map(peer -> RaftPeer.newBuilder().setId(peer.id()).setAddress(peer.address()).build()).toList();
+    }
+
+    private static LedgerPeer fromRatis(RaftPeer peer) {
+        return new LedgerPeer(peer.getId().toString(), peer.getAddress());
+    }
+}

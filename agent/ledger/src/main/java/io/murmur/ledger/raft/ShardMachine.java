@@ -1,0 +1,237 @@
+package io.murmur.ledger.raft;
+
+import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.state.LogBatch;
+import io.murmur.ledger.state.ShardAnswer;
+import io.murmur.ledger.state.ShardState;
+import io.murmur.ledger.state.SnapshotPiece;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+
+/** Feeds a {@link ShardState} with what Ratis commits, and guards it with its monitor. */
+final class ShardMachine extends BaseStateMachine {
+    private static final long LOG_BYTES_MIN = 16 << 20;
+
+    /** What a batch came to. */
+    record Outcome(long term, long index, List<List<ShardAnswer>> answers) {}
+
+    private final Function<List<SnapshotPiece>, ShardState> restore;
+    private final Consumer<LedgerEvent> events;
+    private final ShardSnapshots snapshots;
+    private final Map<Long, CompletableFuture<Outcome>> awaited = new ConcurrentHashMap<>();
+    private final ShardSeat seat;
+    private volatile @Nullable String failure;
+    private volatile @Nullable RaftStorage storage;
+    private volatile boolean loading;
+    private volatile long replayIndex = Long.MAX_VALUE;
+    private volatile LongSupplier term = () -> 0;
+    private ShardState state;
+    private long logBytes;
+
+/** Stays true if a batch throws. The state then matches no index, and must not become a snapshot. */
+private boolean midBatch;
+
+    ShardMachine(ShardSeat seat, Path folder, Function<List<SnapshotPiece>, ShardState> restore, Consumer<LedgerEvent> events) {
+        this.seat = seat;
+        this.restore = restore;
+        this.events = events;
+        this.snapshots = new ShardSnapshots(folder);
+        this.state = restore.apply(List.of());
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
+        super.initialize(server, group, storage);
+        this.storage = storage;
+        term = server.getDivision(group).getInfo()::getCurrentTerm;
+        load();
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        try {
+            apply(transaction.getLogEntry());
+            return CompletableFuture.completedFuture(Message.EMPTY);
+        } catch (RuntimeException | Error e) {
+            failure = RaftHost.describe(e);
+            throw e;
+        }
+    }
+
+    private void apply(LogEntryProto entry) {
+        long began = System.nanoTime();
+        byte[] bytes = entry.getStateMachineLogEntry().getLogData().toByteArray();
+        LogBatch batch = LogBatch.FORMAT.decode(bytes);
+        List<List<ShardAnswer>> answers = advance(batch, entry, bytes.length);
+        List<String> traces = batch.traces();
+        if (!traces.isEmpty() && entry.getIndex() > replayIndex) {
+            events.accept(new LedgerEvent.Applied(seat.shard(), entry.getTerm(), entry.getIndex(), System.nanoTime() - began, traces));
+        }
+        CompletableFuture<Outcome> proposer = awaited.get(batch.id());
+        if (proposer != null) {
+            proposer.complete(new Outcome(entry.getTerm(), entry.getIndex(), answers));
+        }
+    }
+
+    private synchronized List<List<ShardAnswer>> advance(LogBatch batch, LogEntryProto entry, int bytes) {
+        long position = state.position();
+        midBatch = true;
+        List<List<ShardAnswer>> answers = state.apply(batch, entry.getTerm());
+        midBatch = false;
+        updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+        logBytes += bytes;
+        if (state.position() != position) {
+            notifyAll();
+        }
+        return answers;
+    }
+
+    /** Returns a future for the outcome of a batch. The caller fails it if the batch is lost. */
+    CompletableFuture<Outcome> expect(long batch) {
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        awaited.put(batch, outcome);
+        var _ = outcome.whenComplete((_, _) -> awaited.remove(batch, outcome));
+        return outcome;
+    }
+
+    synchronized <T> T read(Function<ShardState, T> reader) {
+        return reader.apply(state);
+    }
+
+    /** Waits until there is a change after a position, or until a time. */
+    synchronized void awaitChange(long position, long endNanos) throws InterruptedException {
+        while (state.position() <= position && endNanos - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
+        }
+    }
+
+    /** Drafts a snapshot if the log has this many entries, or more bytes than the last snapshot. Returns whether. */
+    boolean draftSnapshot(int entries) throws IOException {
+        TermIndex at;
+        List<SnapshotPiece> pieces;
+        long covered;
+        synchronized (this) {
+            at = getLastAppliedTermIndex();
+            boolean due = at.getIndex() - snapshots.index() >= entries || logBytes > Math.max(LOG_BYTES_MIN, snapshots.bytes());
+            if (!due || loading || midBatch) {
+                return false;
+            }
+            pieces = state.snapshot();
+            covered = logBytes;
+        }
+        snapshots.draft(at, pieces);
+        synchronized (this) {
+            logBytes = Math.max(0, logBytes - covered);
+        }
+        return true;
+    }
+
+    @Override
+    public long takeSnapshot() throws IOException {
+        return snapshots.publish();
+    }
+
+    @Override
+    public void pause() {
+        loading = true;
+        try {
+            snapshots.beginInstall();
+        } catch (IOException e) {
+            failure = RaftHost.describe(e);
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void reinitialize() throws IOException {
+        long began = System.nanoTime();
+        load();
+        snapshots.endInstall();
+        events.accept(new LedgerEvent.SnapshotInstalled(seat.shard(), snapshots.index(), snapshots.bytes(), System.nanoTime() - began));
+        loading = false;
+    }
+
+    private void load() throws IOException {
+        ShardState loaded = restore.apply(snapshots.load());
+        SnapshotInfo snapshot = snapshots.getLatestSnapshot();
+        synchronized (this) {
+            state = loaded;
+            logBytes = 0;
+            if (snapshot != null) {
+                setLastAppliedTermIndex(snapshot.getTermIndex());
+            }
+        }
+    }
+
+    @Override
+    public LifeCycle.State getLifeCycleState() {
+        return loading ? LifeCycle.State.PAUSED : LifeCycle.State.RUNNING;
+    }
+
+    @Override
+    public ShardSnapshots getStateMachineStorage() {
+        return snapshots;
+    }
+
+    @Override
+    public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+        failure = "its log cannot be written: " + RaftHost.describe(cause);
+    }
+
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
+        if (leader != null) {
+            events.accept(new LedgerEvent.LeaderChanged(seat.shard(), term.getAsLong(), LedgerPeer.nameOf(leader.toString())));
+        }
+    }
+
+    /** Unlocks the folder, which Ratis keeps locked after a failed start. */
+    void unlock() throws IOException {
+        RaftStorage locked = storage;
+        if (locked != null) {
+            locked.close();
+        }
+    }
+
+    void replaysUpTo(long index) {
+        replayIndex = index;
+    }
+
+    ShardSeat seat() {
+        return seat;
+    }
+
+    
+
+    boolean isLoading() {
+        return loading;
+    }
+
+    Optional<String> failure() {
+        return Optional.ofNullable(failure);
+    }
+}

@@ -1,0 +1,131 @@
+package io.murmur.ledger.raft;
+
+import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.state.ChangeFeed;
+import io.murmur.ledger.state.KeyTree;
+import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.ShardState;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+
+/** One running replica of a shard. */
+public final class ShardReplica {
+    private static final long FOLLOW_NANOS = 1_000_000_000;
+
+    /** Other keys may change with every batch. A waiting reader looks at them only this often. */
+    private static final long LOOK_NANOS = 5_000_000;
+
+    private final RaftServer.Division division;
+    private final ShardMachine machine;
+    private final Consumer<LedgerEvent> events;
+    private final BatchProposer proposer;
+    private final ShardGroup group;
+    private final Charter charter;
+    private @Nullable KeyTree tree;
+
+    ShardReplica(RaftServer.Division division, ShardMachine machine, Charter charter, Consumer<LedgerEvent> events) {
+        this.division = division;
+        this.machine = machine;
+        this.charter = charter;
+        this.events = events;
+        this.proposer = new BatchProposer(division, machine, events);
+        this.group = new ShardGroup(division);
+        machine.replaysUpTo(division.getRaftLog().getNextIndex() - 1);
+    }
+
+    public int shard() {
+        return machine.seat().shard();
+    }
+
+    public ShardGroup group() {
+        return group;
+    }
+
+    public CompletableFuture<PeerReply> submit(Parcel parcel) {
+        return proposer.offer(parcel);
+    }
+
+    /** Reads what this replica has applied, which may be stale. The shard waits meanwhile. */
+    public <T> T read(Function<ShardState, T> reader) {
+        return machine.read(reader);
+    }
+
+    /** Returns the next changes under a prefix. It waits a second at most for the first. */
+    public ChangeFeed.Stretch follow(String prefix, long after) throws InterruptedException {
+        long end = System.nanoTime() + FOLLOW_NANOS;
+        ChangeFeed.Stretch stretch = new ChangeFeed.Stretch(List.of(), after);
+        while (true) {
+            long from = stretch.position();
+            machine.awaitChange(from, end);
+            stretch = read(state -> state.changes(prefix, from));
+            if (!stretch.changes().isEmpty() || System.nanoTime() - end >= 0) {
+                return stretch;
+            }
+            LockSupport.parkNanos(LOOK_NANOS);
+        }
+    }
+
+    /** Reads the Merkle trie. It hashes the latest changes first if the trie is short of a position. */
+    public synchronized <T> T readTree(long position, Function<KeyTree, T> reader) {
+        KeyTree current = tree == null ? new KeyTree(charter.ledger(), shard(), charter.shards()) : tree;
+        tree = current;
+        if (current.position() < position) {
+            current.advance(read(state -> state.deltaSince(current.position())));
+        }
+        return reader.apply(current);
+    }
+
+    /** Frees the trie, which only a leader needs. */
+    public synchronized void dropTree() {
+        tree = null;
+    }
+
+    /** Takes a snapshot if one is due, and drops the log before it. The shard goes on meanwhile. */
+    public void compact(int entries) throws IOException {
+        long began = System.nanoTime();
+        if (division.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING || !machine.draftSnapshot(entries)) {
+            return;
+        }
+        RaftHost.require(division.getRaftServer().snapshotManagement(SnapshotManagementRequest.newCreate(
+                ClientId.randomId(), division.getId(), division.getMemberId().getGroupId(), 0, 10_000, 1)));
+        ShardSnapshots snapshots = machine.getStateMachineStorage();
+        events.accept(new LedgerEvent.SnapshotTaken(shard(), snapshots.index(), snapshots.bytes(), System.nanoTime() - began));
+    }
+
+    
+
+    /** Returns why this replica cannot go on, if it cannot. */
+    public Optional<String> failure() {
+        return machine.failure();
+    }
+
+    /** Returns whether Ratis has closed this replica, as it does with one that is no member any more. */
+    public boolean isClosed() {
+        return !division.getInfo().isAlive();
+    }
+
+    public LedgerStatus.OfShard status() {
+        LedgerStatus.Part part = group.part();
+        String leader = group.leader().map(LedgerPeer::name).orElse("");
+        List<String> members = group.members().stream().map(LedgerPeer::name).toList();
+        long applied = Math.max(0, machine.getLastAppliedTermIndex().getIndex());
+        long committed = Math.max(applied, group.commitIndex());
+        long term = group.term();
+        return read(state -> new LedgerStatus.OfShard(shard(), part, leader, members, term, committed, applied, state.keys(),
+                state.bytes(), machine.getStateMachineStorage().bytes(), state.sessions().size(), state.transactions().size()));
+    }
+}

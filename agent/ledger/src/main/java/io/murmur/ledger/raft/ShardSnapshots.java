@@ -1,0 +1,120 @@
+package io.murmur.ledger.raft;
+
+import io.murmur.ledger.format.FramedFiles;
+import io.murmur.ledger.state.SnapshotPiece;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.FileUtils;
+import org.jspecify.annotations.Nullable;
+
+/** The one snapshot of a replica. A new one is written as a draft beside the running shard, and then takes its place. */
+final class ShardSnapshots implements StateMachineStorage {
+    static final String DRAFT = "snapshot.draft";
+
+    private final Path folder;
+    private final Path published;
+    private volatile @Nullable SingleFileSnapshotInfo latest;
+    private @Nullable TermIndex drafted;
+    private boolean installing;
+
+    ShardSnapshots(Path folder) {
+        this.folder = folder;
+        this.published = folder.resolve("sm");
+    }
+
+    /** Reads the newest snapshot. Returns no pieces if there is none. */
+    synchronized List<SnapshotPiece> load() throws IOException {
+        Files.createDirectories(published);
+        FramedFiles.force(folder);
+        installing = false;
+        SingleFileSnapshotInfo newest = FramedFiles.list(published, "snapshot.").stream()
+                .filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(file.toFile().getName()).matches())
+                .map(ShardSnapshots::describe)
+                .max(Comparator.comparingLong(SingleFileSnapshotInfo::getIndex))
+                .orElse(null);
+        latest = newest;
+        return newest == null ? List.of() : FramedFiles.read(newest.getFile().getPath(), SnapshotPiece.FORMAT);
+    }
+
+    void draft(TermIndex at, List<SnapshotPiece> pieces) throws IOException {
+        synchronized (this) {
+            drafted = null;
+        }
+        FramedFiles.write(folder.resolve(DRAFT), SnapshotPiece.FORMAT, pieces);
+        synchronized (this) {
+            drafted = at;
+        }
+    }
+
+    /** Makes the draft the snapshot, unless the leader has sent a newer one. Returns its index, or -1. */
+    synchronized long publish() throws IOException {
+        TermIndex at = drafted;
+        drafted = null;
+        if (at == null || installing || at.getIndex() <= index()) {
+            return -1;
+        }
+        List<Path> old = FramedFiles.list(published, "snapshot.");
+        Path file = published.resolve(SimpleStateMachineStorage.getSnapshotFileName(at.getTerm(), at.getIndex()));
+        FramedFiles.publish(folder.resolve(DRAFT), file);
+        latest = describe(file);
+        for (Path each : old) {
+            Files.deleteIfExists(each);
+        }
+        return at.getIndex();
+    }
+
+    /** Forces a received snapshot to the disk. Ratis does not, though it drops the log next. */
+    synchronized void beginInstall() throws IOException {
+        installing = true;
+        for (Path transfer : FramedFiles.list(folder.resolve("tmp"), "")) {
+            for (Path file : FramedFiles.list(transfer, "")) {
+                FramedFiles.force(file);
+            }
+            FramedFiles.force(transfer);
+        }
+    }
+
+    /** Deletes what broken transfers have left. */
+    void endInstall() throws IOException {
+        FileUtils.deleteFully(folder.resolve("tmp"));
+    }
+
+    long index() {
+        SingleFileSnapshotInfo snapshot = latest;
+        return snapshot == null ? -1 : snapshot.getIndex();
+    }
+
+    long bytes() {
+        SingleFileSnapshotInfo snapshot = latest;
+        return snapshot == null ? 0 : snapshot.getFile().getFileSize();
+    }
+
+    private static SingleFileSnapshotInfo describe(Path file) {
+        return new SingleFileSnapshotInfo(new FileInfo(file, null), SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile()));
+    }
+
+    @Override
+    public @Nullable SnapshotInfo getLatestSnapshot() {
+        return latest;
+    }
+
+    @Override
+    public void init(RaftStorage storage) {}
+
+    @Override
+    public void format() {}
+
+    @Override
+    public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {}
+}

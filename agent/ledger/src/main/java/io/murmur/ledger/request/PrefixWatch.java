@@ -1,0 +1,87 @@
+package io.murmur.ledger.request;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerWatch;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.state.ChangeFeed;
+import io.murmur.ledger.state.StepRules;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import static java.util.Objects.requireNonNull;
+
+/** A watch: at most one open question to the leader of each shard. A slow reader therefore costs no memory. */
+final class PrefixWatch implements LedgerWatch {
+    private final ShardLanes lanes;
+    private final String prefix;
+    private final Duration deadline;
+    private final List<Long> positions;
+    private final Map<Integer, CompletableFuture<ChangeFeed.Stretch>> asked = new TreeMap<>();
+    private boolean closed;
+
+    /** Begins after a cursor, or at the shards' present positions if it is empty. */
+    PrefixWatch(ShardLanes lanes, String prefix, String cursor, List<Long> present, Duration deadline) {
+        this.lanes = lanes;
+        this.prefix = prefix;
+        this.deadline = deadline;
+        this.positions = new ArrayList<>(present);
+        if (!cursor.isEmpty()) {
+            String[] parts = cursor.split("\\.", -1);
+            StepRules.require(parts.length == present.size() + 1 && cursor.matches(lanes.charter().ledger() + "(\\.\\d{1,18})+"),
+                    "this is no cursor of this ledger");
+            for (int shard = 0; shard < present.size(); shard++) {
+                positions.set(shard, Long.parseLong(parts[shard + 1]));
+                StepRules.require(positions.get(shard) <= present.get(shard), "the cursor lies in the future");
+            }
+        }
+    }
+
+    static String cursorAt(Charter charter, List<Long> positions) {
+        return positions.stream().map(String::valueOf).collect(Collectors.joining(".", charter.ledger() + ".", ""));
+    }
+
+    @Override
+    public synchronized CompletableFuture<List<Changed>> next() {
+        if (closed) {
+            return CompletableFuture.failedFuture(new LedgerException(LedgerException.Reason.INVALID, "the watch is closed"));
+        }
+        for (int shard = 0; shard < positions.size(); shard++) {
+            var _ = asked.computeIfAbsent(shard, each -> lanes.follow(each, prefix, positions.get(each), RequestTerms.within(deadline)));
+        }
+        return CompletableFuture.anyOf(asked.values().toArray(CompletableFuture<?>[]::new)).handle((_, _) -> collect());
+    }
+
+    private synchronized List<Changed> collect() {
+        List<Integer> done = asked.keySet().stream().filter(shard -> requireNonNull(asked.get(shard)).isDone()).toList();
+        // A failure is told first and alone, so that no position moves past changes that the reader does not get.
+        for (int shard : done) {
+            if (requireNonNull(asked.get(shard)).isCompletedExceptionally()) {
+                throw LedgerException.of(requireNonNull(asked.remove(shard)).exceptionNow());
+            }
+        }
+        List<Changed> changes = new ArrayList<>();
+        for (int shard : done) {
+            ChangeFeed.Stretch stretch = requireNonNull(asked.remove(shard)).join();
+            for (ChangeFeed.Numbered change : stretch.changes()) {
+                positions.set(shard, change.position());
+                changes.add(new Changed(change.value(), cursor()));
+            }
+            positions.set(shard, stretch.position());
+        }
+        return changes;
+    }
+
+    @Override
+    public synchronized String cursor() {
+        return cursorAt(lanes.charter(), positions);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+    }
+}

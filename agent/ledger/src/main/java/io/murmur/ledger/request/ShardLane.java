@@ -1,0 +1,206 @@
+package io.murmur.ledger.request;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.ShardAnswer;
+import io.murmur.ledger.state.ShardCommand;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * This agent's commands for one shard. One parcel is under way at a time, and the next takes all that waited.
+ *
+ * <p>A parcel that may have arrived is <em>in doubt</em>. It is repeated unchanged, so that the shard can recognise
+ * it, until it is answered or all its deadlines have passed. A parcel that surely did not arrive is packed anew.
+ */
+final class ShardLane {
+    private static final int PARCEL_COMMANDS_MAX = 1024;
+    private static final int PARCEL_BYTES = 512 << 10;
+    private static final int OPEN_BYTES_MAX = 32 << 20;
+    private static final int COMMAND_BYTES = 512;
+    private static final int RETRY_MILLIS = 15;
+
+    private record Waiting(ShardCommand command, int weight, RequestTerms terms, int blocked, CompletableFuture<ShardAnswer> answer) {}
+
+    private final int shard;
+    private final ShardRoutes routes;
+    private final Duration attempt;
+    private final long sender = new SecureRandom().nextLong();
+    private final AtomicInteger openBytes = new AtomicInteger();
+    private final Deque<Waiting> queue = new ArrayDeque<>();
+    private List<Waiting> sent = List.of();
+    private long sequence;
+    private boolean busy;
+    private volatile boolean closed;
+    private volatile String obstacle = "no answer";
+
+    ShardLane(int shard, ShardRoutes routes, Duration attempt) {
+        this.shard = shard;
+        this.routes = routes;
+        this.attempt = attempt;
+    }
+
+    CompletableFuture<ShardAnswer> submit(ShardCommand command, RequestTerms terms) {
+        Waiting waiting = new Waiting(command, COMMAND_BYTES + command.weight(), terms, 0, new CompletableFuture<>());
+        if (openBytes.addAndGet(waiting.weight) > OPEN_BYTES_MAX) {
+            fail(waiting, LedgerException.Reason.BUSY, "too many requests wait for shard " + shard);
+        } else {
+            enqueue(waiting);
+        }
+        return waiting.answer;
+    }
+
+    private void enqueue(Waiting waiting) {
+        boolean idle;
+        synchronized (this) {
+            queue.add(waiting);
+            idle = !busy;
+            busy = true;
+        }
+        if (closed) {
+            expire();
+        } else if (idle) {
+            sendNext();
+        }
+    }
+
+    private void sendNext() {
+        List<Waiting> taken = new ArrayList<>();
+        List<Waiting> late = new ArrayList<>();
+        long number;
+        synchronized (this) {
+            for (int bytes = 0; !queue.isEmpty() && taken.size() < PARCEL_COMMANDS_MAX && bytes < PARCEL_BYTES; ) {
+                Waiting next = queue.remove();
+                if (isOver(next)) {
+                    late.add(next);
+                } else {
+                    taken.add(next);
+                    bytes += next.weight;
+                }
+            }
+            sent = taken;
+            busy = !taken.isEmpty();
+            number = ++sequence;
+        }
+        late.forEach(waiting -> giveUp(waiting, false));
+        if (!taken.isEmpty()) {
+            send(pack(number, taken), taken, 0);
+        }
+    }
+
+    private Parcel pack(long number, List<Waiting> taken) {
+        List<ShardCommand> commands = new ArrayList<>(taken.size());
+        List<String> traces = new ArrayList<>();
+        for (Waiting waiting : taken) {
+            commands.add(waiting.command);
+            if (!waiting.terms.trace().isEmpty()) {
+                traces.add(waiting.terms.trace());
+            }
+        }
+        return new Parcel(sender, number, commands, traces);
+    }
+
+    /** Each lost attempt gives the next more time, so that a slow leader is heard at last. */
+    private void send(Parcel parcel, List<Waiting> taken, int lost) {
+        Duration timeout = attempt.multipliedBy(1L + Math.min(lost, 4));
+        var _ = routes.send(shard, new PeerRequest.Submit(parcel), timeout).whenComplete((reply, failure) -> {
+            if (reply instanceof PeerReply.Answered(List<ShardAnswer> answers)) {
+                for (int i = 0; i < taken.size(); i++) {
+                    deliver(taken.get(i), answers.get(i));
+                }
+                sendNext();
+                return;
+            }
+            obstacle = reply instanceof PeerReply.Declined(String why) ? why : "no answer from its leader";
+            if (failure == null && lost == 0) {
+                unpack(taken);
+                after(RETRY_MILLIS, this::sendNext);
+            } else {
+                after(RETRY_MILLIS, () -> repeat(parcel, taken, failure == null ? lost : lost + 1));
+            }
+        });
+    }
+
+    private synchronized void unpack(List<Waiting> taken) {
+        taken.reversed().forEach(queue::addFirst);
+        sent = List.of();
+    }
+
+    private void repeat(Parcel parcel, List<Waiting> taken, int lost) {
+        if (taken.stream().allMatch(this::isOver)) {
+            taken.forEach(waiting -> giveUp(waiting, true));
+            sendNext();
+        } else {
+            send(parcel, taken, lost);
+        }
+    }
+
+    private void deliver(Waiting waiting, ShardAnswer answer) {
+        switch (answer) {
+            case ShardAnswer.Again _ -> after(Math.min(1 + waiting.blocked, 50), () ->
+                    enqueue(new Waiting(waiting.command, waiting.weight, waiting.terms, waiting.blocked + 1, waiting.answer)));
+            case ShardAnswer.Failed failed -> fail(waiting, failed.reason(), failed.message());
+            default -> {
+                if (waiting.answer.complete(answer)) {
+                    openBytes.addAndGet(-waiting.weight);
+                }
+            }
+        }
+    }
+
+    /** Fails the commands whose deadline has passed. */
+    void expire() {
+        List<Waiting> unsent = new ArrayList<>();
+        List<Waiting> inDoubt;
+        synchronized (this) {
+            queue.removeIf(waiting -> isOver(waiting) && unsent.add(waiting));
+            inDoubt = sent;
+        }
+        unsent.forEach(waiting -> giveUp(waiting, false));
+        inDoubt.stream().filter(this::isOver).forEach(waiting -> giveUp(waiting, true));
+    }
+
+    void close() {
+        closed = true;
+        expire();
+    }
+
+    private boolean isOver(Waiting waiting) {
+        return closed || waiting.terms.isOver();
+    }
+
+    private void giveUp(Waiting waiting, boolean inDoubt) {
+        String why = closed ? "this agent is stopping" : obstacle;
+        if (inDoubt && !waiting.command.onlyReads()) {
+            fail(waiting, LedgerException.Reason.OUTCOME_UNKNOWN, "shard " + shard + " may or may not apply the request: " + why);
+        } else if (waiting.blocked > 0) {
+            fail(waiting, LedgerException.Reason.BUSY, "an open transaction holds a key in shard " + shard);
+        } else {
+            fail(waiting, LedgerException.Reason.UNAVAILABLE, "shard " + shard + " is unavailable: " + why);
+        }
+    }
+
+    private void fail(Waiting waiting, LedgerException.Reason reason, String message) {
+        if (waiting.answer.completeExceptionally(new LedgerException(reason, message))) {
+            openBytes.addAndGet(-waiting.weight);
+        }
+    }
+
+    private static void after(int millis, Runnable task) {
+        later(millis).execute(task);
+    }
+
+    static Executor later(int millis) {
+        return CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
+    }
+}

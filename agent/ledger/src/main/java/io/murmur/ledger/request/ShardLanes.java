@@ -1,0 +1,84 @@
+package io.murmur.ledger.request;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.state.ChangeFeed;
+import io.murmur.ledger.state.ShardAnswer;
+import io.murmur.ledger.state.ShardCommand;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** This agent's ways to all shards of a ledger. */
+public final class ShardLanes implements ShardCalls {
+    private static final Duration QUERY_ATTEMPT = Duration.ofSeconds(2);
+
+    private final Charter charter;
+    private final ShardRoutes routes;
+    private final List<ShardLane> lanes;
+    private volatile boolean closed;
+
+    /** Makes lanes that try another member if one has not answered within {@code attempt}. */
+    public ShardLanes(Charter charter, ShardRoutes routes, Duration attempt) {
+        this.charter = charter;
+        this.routes = routes;
+        this.lanes = IntStream.range(0, charter.shards()).mapToObj(shard -> new ShardLane(shard, routes, attempt)).toList();
+    }
+
+    @Override
+    public CompletableFuture<ShardAnswer> submit(int shard, ShardCommand command, RequestTerms terms) {
+        return lanes.get(shard).submit(command, terms);
+    }
+
+    /** Asks a leader for something that needs no entry in its log, until one answers. */
+    <T extends PeerReply> CompletableFuture<T> query(int shard, PeerRequest.Body request, Class<T> expected, RequestTerms terms) {
+        return routes.send(shard, request, QUERY_ATTEMPT)
+                .exceptionally(_ -> new PeerReply.Declined("no answer"))
+                .thenCompose(reply -> {
+                    if (expected.isInstance(reply)) {
+                        return CompletableFuture.completedFuture(expected.cast(reply));
+                    }
+                    if (reply instanceof PeerReply.Rejected rejected) {
+                        throw new LedgerException(rejected.reason(), rejected.message());
+                    }
+                    if (closed || terms.isOver()) {
+                        throw new LedgerException(LedgerException.Reason.UNAVAILABLE, "shard " + shard + " is unavailable");
+                    }
+                    return CompletableFuture.completedFuture(reply)
+                            .thenComposeAsync(_ -> query(shard, request, expected, terms), ShardLane.later(50));
+                });
+    }
+
+    CompletableFuture<ChangeFeed.Stretch> follow(int shard, String prefix, long after, RequestTerms terms) {
+        return query(shard, new PeerRequest.Follow(prefix, after), PeerReply.Changes.class, terms).thenApply(PeerReply.Changes::stretch);
+    }
+
+    /** Asks all shards at once. */
+    <T> CompletableFuture<List<T>> each(IntFunction<CompletableFuture<T>> ask) {
+        List<CompletableFuture<T>> answers = IntStream.range(0, lanes.size()).mapToObj(ask).toList();
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
+    }
+
+    Charter charter() {
+        return charter;
+    }
+
+    ShardRoutes routes() {
+        return routes;
+    }
+
+    /** Fails the commands whose deadline has passed. The owner calls it many times a second. */
+    public void expire() {
+        lanes.forEach(ShardLane::expire);
+    }
+
+    public void close() {
+        closed = true;
+        lanes.forEach(ShardLane::close);
+    }
+}

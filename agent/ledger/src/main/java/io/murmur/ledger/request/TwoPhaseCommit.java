@@ -1,0 +1,123 @@
+package io.murmur.ledger.request;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerResult;
+import io.murmur.ledger.api.LedgerStep;
+import io.murmur.ledger.api.LedgerValue;
+import io.murmur.ledger.state.ShardCommand;
+import io.murmur.ledger.state.Sharding;
+import io.murmur.ledger.state.StepRules;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * Drives one transaction through its shards. This agent keeps nothing that matters: the lowest shard coordinates, and
+ * the decision is an entry of its log. Shards are prepared in ascending order, so transactions cannot deadlock.
+ */
+public final class TwoPhaseCommit {
+    private static final Duration FINISH_TIME = Duration.ofSeconds(3);
+
+    private final ShardCalls calls;
+    private final List<LedgerStep> steps;
+    private final RequestTerms terms;
+    private final LongSupplier ids;
+    private final List<Integer> shardOfStep;
+    private final List<Integer> shards;
+    private final Map<Integer, LedgerValue> values = new TreeMap<>();
+
+    TwoPhaseCommit(ShardCalls calls, int shardCount, List<LedgerStep> steps, RequestTerms terms, LongSupplier ids) {
+        this.calls = calls;
+        this.steps = steps;
+        this.terms = terms;
+        this.ids = ids;
+        this.shardOfStep = steps.stream().map(step -> Sharding.shardOf(step, shardCount)).toList();
+        this.shards = List.copyOf(new TreeSet<>(shardOfStep));
+    }
+
+    /**
+     * Ends a transaction that its agent seems to have left, and returns whether it committed. It aborts unless the
+     * coordinator has decided otherwise. Any agent may do this at any time.
+     */
+    public static CompletableFuture<Boolean> resolve(ShardCalls calls, long id, List<Integer> shards) {
+        return calls.flag(shards.getFirst(), new ShardCommand.Decide(id, false), RequestTerms.within(FINISH_TIME))
+                .thenCompose(committed -> finish(calls, id, shards, committed));
+    }
+
+    /** The coordinator may forget a commit only when no participant can ask for it any more. */
+    private static CompletableFuture<Boolean> finish(ShardCalls calls, long id, List<Integer> shards, boolean commit) {
+        RequestTerms terms = RequestTerms.within(FINISH_TIME);
+        return CompletableFuture.allOf(shards.stream()
+                        .skip(1)
+                        .map(shard -> calls.submit(shard, new ShardCommand.Finish(id, commit), terms))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenCompose(_ -> commit
+                        ? calls.submit(shards.getFirst(), new ShardCommand.Forget(id), terms).thenApply(_ -> true)
+                        : CompletableFuture.completedFuture(false));
+    }
+
+    CompletableFuture<LedgerResult> run() {
+        return shards.size() == 1
+                ? calls.result(shards.getFirst(), new ShardCommand.Run(steps), terms)
+                : prepare(ids.getAsLong(), 0);
+    }
+
+    private CompletableFuture<LedgerResult> prepare(long id, int prepared) {
+        if (prepared == shards.size()) {
+            return decide(id);
+        }
+        int shard = shards.get(prepared);
+        List<Integer> own = IntStream.range(0, steps.size()).filter(step -> shardOfStep.get(step) == shard).boxed().toList();
+        return calls.result(shard, new ShardCommand.Prepare(id, shards, own.stream().map(steps::get).toList()), terms)
+                .exceptionally(failure -> {
+                    abort(id, prepared + 1);
+                    throw withoutEffect(failure, shard);
+                })
+                .thenCompose(result -> {
+                    if (!result.committed()) {
+                        abort(id, prepared);
+                        return CompletableFuture.completedFuture(
+                                new LedgerResult(own.get(result.refusedStep()), result.reason(), result.values()));
+                    }
+                    for (int i = 0; i < own.size(); i++) {
+                        values.put(own.get(i), result.values().get(i));
+                    }
+                    return prepare(id, prepared + 1);
+                });
+    }
+
+    /** The caller need not wait for the participants: their keys stay reserved until they know the outcome. */
+    private CompletableFuture<LedgerResult> decide(long id) {
+        return calls.flag(shards.getFirst(), new ShardCommand.Decide(id, true), terms)
+                .exceptionally(failure -> {
+                    var _ = resolve(calls, id, shards);
+                    throw steps.stream().anyMatch(StepRules::mayWrite)
+                            ? LedgerException.of(failure)
+                            : withoutEffect(failure, shards.getFirst());
+                })
+                .thenCompose(committed -> {
+                    var _ = finish(calls, id, shards, committed);
+                    // A leader has aborted the transaction if it took too long. It then begins anew.
+                    return committed ? CompletableFuture.completedFuture(LedgerResult.of(List.copyOf(values.values()))) : run();
+                });
+    }
+
+    /** Only this agent can propose to commit. Before it has, it may abort without asking the coordinator. */
+    private void abort(long id, int prepared) {
+        for (int shard : shards.subList(0, prepared)) {
+            var _ = calls.submit(shard, new ShardCommand.Finish(id, false), RequestTerms.within(FINISH_TIME));
+        }
+    }
+
+    private static LedgerException withoutEffect(Throwable failure, int shard) {
+        LedgerException known = LedgerException.of(failure);
+        return known.reason() == LedgerException.Reason.OUTCOME_UNKNOWN
+                ? new LedgerException(LedgerException.Reason.UNAVAILABLE, "shard " + shard + " did not answer in time")
+                : known;
+    }
+}

@@ -1,0 +1,14 @@
+package io.murmur.ledger.state;
+
+import io.murmur.ledger.api.LedgerValue;
+import java.util.List;
+
+/**
+ * A transaction over several shards, as one of them remembers it.
+ *
+ * @param shards all its shards in ascending order; the first one coordinates
+ * @param committed true only at the coordinator, from its decision until all participants know it
+ * @param subjects the keys, locks and partitions that it has reserved here
+ */
+public record OpenTransaction(long id, List<Integer> shards, long sinceMillis, boolean committed, List<String> subjects,
+        List<LedgerValue> writes) {}

@@ -1,0 +1,47 @@
+package io.murmur.ledger.state;
+
+import io.murmur.ledger.api.LedgerException;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import static java.util.Objects.requireNonNull;
+
+/** The answers to each sender's last parcel, so that a repeated parcel is answered and not applied (Ongaro, 6.3). */
+final class Receipts {
+
+    /** Ten times the longest deadline. */
+    static final long KEPT_MILLIS = 600_000;
+
+    private static final int SENDERS_MAX = 16_384;
+
+    record Receipt(long sender, long sequence, long atMillis, List<ShardAnswer> answers) {}
+
+    private final LinkedHashMap<Long, Receipt> oldestFirst = new LinkedHashMap<>();
+
+    List<ShardAnswer> once(Parcel parcel, long nowMillis, Function<Parcel, List<ShardAnswer>> apply) {
+        while (!oldestFirst.isEmpty() && nowMillis - requireNonNull(oldestFirst.firstEntry()).getValue().atMillis() > KEPT_MILLIS) {
+            oldestFirst.pollFirstEntry();
+        }
+        Receipt last = oldestFirst.get(parcel.sender());
+        if (last != null && last.sequence() == parcel.sequence()) {
+            return last.answers();
+        }
+        if (last == null ? oldestFirst.size() >= SENDERS_MAX : last.sequence() > parcel.sequence()) {
+            // Without a receipt, a copy of the parcel may yet be applied. Only this answer is true of that.
+            return Collections.nCopies(parcel.commands().size(), new ShardAnswer.Failed(
+                    LedgerException.Reason.OUTCOME_UNKNOWN, "the request is outdated, or too many agents use the shard"));
+        }
+        List<ShardAnswer> answers = apply.apply(parcel);
+        put(new Receipt(parcel.sender(), parcel.sequence(), nowMillis, answers));
+        return answers;
+    }
+
+    void put(Receipt receipt) {
+        oldestFirst.putLast(receipt.sender(), receipt);
+    }
+
+    List<Receipt> all() {
+        return List.copyOf(oldestFirst.values());
+    }
+}

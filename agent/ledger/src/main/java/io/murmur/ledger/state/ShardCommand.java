@@ -1,0 +1,66 @@
+package io.murmur.ledger.state;
+
+import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.ledger.api.LedgerStep;
+import io.murmur.protocol.wire.Bytes;
+import java.time.Duration;
+import java.util.List;
+
+/** What a shard is asked through its log. New cases go last. */
+public sealed interface ShardCommand {
+
+    /** A whole transaction within this shard. */
+    record Run(List<LedgerStep> steps) implements ShardCommand {}
+
+    /** This shard's part of a transaction over {@code shards}. The first of them coordinates. */
+    record Prepare(long transaction, List<Integer> shards, List<LedgerStep> steps) implements ShardCommand {}
+
+    /** Proposes an outcome to the coordinator, which answers with the one that holds. */
+    record Decide(long transaction, boolean commit) implements ShardCommand {}
+
+    /** Tells a participant the outcome. */
+    record Finish(long transaction, boolean commit) implements ShardCommand {}
+
+    /** Tells the coordinator that all participants know the outcome. */
+    record Forget(long transaction) implements ShardCommand {}
+
+    /** Lists keys, once the transactions that were open at {@code askedMillis} by the shard's clock have ended. */
+    record Scan(String prefix, String after, int limit, long askedMillis) implements ShardCommand {}
+
+    /** Asks for the position of the last change, and the time. Like any command, it lets the shard's clock advance. */
+    record Mark() implements ShardCommand {}
+
+    record OpenSession(String owner, Duration ttl) implements ShardCommand {}
+
+    record RenewSession(long session) implements ShardCommand {}
+
+    record CloseSession(long session) implements ShardCommand {}
+
+    record ListSessions() implements ShardCommand {}
+
+    /** Takes a permit. If none is free, the session keeps a place in the queue or leaves it. */
+    record Acquire(String name, long session, int permits, Bytes value, boolean queue) implements ShardCommand {}
+
+    record Release(String name, long session) implements ShardCommand {}
+
+    record ReadLock(String name) implements ShardCommand {}
+
+    /** Returns whether a lost answer leaves no doubt, because the command changes nothing. */
+    default boolean onlyReads() {
+        return switch (this) {
+            case Run run -> run.steps().stream().noneMatch(StepRules::mayWrite);
+            case Scan _, Mark _, ListSessions _, ReadLock _ -> true;
+            default -> false;
+        };
+    }
+
+    /** Returns at least the length of the encoding. */
+    default int weight() {
+        return switch (this) {
+            case Run run -> StepRules.weight(run.steps());
+            case Prepare prepare -> 128 + StepRules.weight(prepare.steps());
+            case Decide _, Finish _, Forget _, Mark _, RenewSession _, CloseSession _, ListSessions _ -> 16;
+            case Scan _, OpenSession _, Acquire _, Release _, ReadLock _ -> 3 * LedgerLimits.KEY_BYTES_MAX;
+        };
+    }
+}

@@ -1,0 +1,211 @@
+package io.murmur.ledger.state;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.ledger.api.LedgerMachine;
+import io.murmur.ledger.api.LedgerResult;
+import io.murmur.ledger.api.LedgerSession;
+import io.murmur.ledger.api.LedgerStep;
+import io.murmur.ledger.api.LedgerValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The state of one shard: a function of its log alone. One thread at a time may use it. */
+public final class ShardState {
+    private static final ShardAnswer AGAIN = new ShardAnswer.Again();
+    private static final int PIECE_BYTES = 128 << 10;
+
+    private final Map<String, LedgerMachine> machines = new TreeMap<>();
+    private final long bytesMax;
+    private final ShardRows rows = new ShardRows();
+    private final Receipts receipts = new Receipts();
+    private final TransactionTable transactions = new TransactionTable(this::write);
+    private final ChangeFeed feed;
+    private final LockTable locks;
+    private final SessionTable sessions;
+    private ShardClock clock = new ShardClock(0, 0, 0);
+
+    /** The last version, session id or fencing token that was given out. */
+    private long counter;
+
+    /** Makes the state that a snapshot holds, or the first state if there are no pieces. */
+    public ShardState(List<LedgerMachine> machines, long bytesMax, List<SnapshotPiece> snapshot) {
+        machines.forEach(machine -> this.machines.put(machine.name(), machine));
+        this.bytesMax = bytesMax;
+        feed = new ChangeFeed(snapshot.isEmpty() ? 0 : ((SnapshotPiece.Head) snapshot.getFirst()).forgotten());
+        locks = new LockTable(feed);
+        sessions = new SessionTable(locks);
+        snapshot.forEach(this::restore);
+    }
+
+    /** Applies the next entry of the log, and returns the answers to each of its parcels. */
+    public List<List<ShardAnswer>> apply(LogBatch batch, long term) {
+        clock = clock.after(batch, term);
+        sessions.expire(clock.nowMillis());
+        List<List<ShardAnswer>> answers = new ArrayList<>(batch.parcels().size());
+        for (Parcel parcel : batch.parcels()) {
+            answers.add(receipts.once(parcel, clock.nowMillis(), this::answerAll));
+        }
+        return answers;
+    }
+
+    private List<ShardAnswer> answerAll(Parcel parcel) {
+        List<ShardAnswer> answers = new ArrayList<>(parcel.commands().size());
+        long weight = 0;
+        for (ShardCommand command : parcel.commands()) {
+            try {
+                answers.add(weight < LedgerLimits.TRANSACTION_BYTES_MAX ? answer(command) : AGAIN);
+            } catch (LedgerException e) {
+                answers.add(new ShardAnswer.Failed(e.reason(), e.getMessage()));
+            }
+            weight += answers.getLast().weight();
+        }
+        return answers;
+    }
+
+    private ShardAnswer answer(ShardCommand command) {
+        long now = clock.nowMillis();
+        return switch (command) {
+            case ShardCommand.Run run -> run(run.steps(), writes -> writes.forEach(this::write));
+            case ShardCommand.Prepare prepare -> prepare(prepare);
+            case ShardCommand.Decide(long id, boolean commit) -> new ShardAnswer.Flag(transactions.decide(id, commit, now));
+            case ShardCommand.Finish(long id, boolean commit) -> new ShardAnswer.Flag(transactions.finish(id, commit));
+            case ShardCommand.Forget(long id) -> new ShardAnswer.Flag(transactions.finish(id, false));
+            case ShardCommand.Scan scan -> scan(scan);
+            case ShardCommand.Mark _ -> new ShardAnswer.Marked(position(), now);
+            case ShardCommand.OpenSession(String owner, Duration ttl) ->
+                new ShardAnswer.Sessions(List.of(sessions.open(new LedgerSession(++counter, owner, ttl), now)));
+            case ShardCommand.RenewSession(long id) -> new ShardAnswer.Sessions(List.of(sessions.renew(id, now)));
+            case ShardCommand.CloseSession(long id) -> new ShardAnswer.Flag(sessions.close(id));
+            case ShardCommand.ListSessions _ -> new ShardAnswer.Sessions(sessions());
+            case ShardCommand.Acquire acquire -> acquire(acquire);
+            case ShardCommand.Release(String name, long session) ->
+                transactions.reserves(StepRules.lockSubject(name)) ? AGAIN : new ShardAnswer.Flag(locks.release(name, session));
+            case ShardCommand.ReadLock(String name) -> new ShardAnswer.Locked(locks.read(name), position());
+        };
+    }
+
+    private ShardAnswer run(List<LedgerStep> steps, Consumer<List<LedgerValue>> keep) {
+        if (transactions.blocks(steps)) {
+            return AGAIN;
+        }
+        TransactionDraft draft = new TransactionDraft(rows, locks, machines, counter + 1);
+        LedgerResult result = draft.run(steps);
+        if (result.committed()) {
+            List<LedgerValue> writes = draft.writes();
+            requireRoom(writes);
+            counter += writes.isEmpty() ? 0 : 1;
+            keep.accept(writes);
+        }
+        return new ShardAnswer.Ran(result);
+    }
+
+    private ShardAnswer prepare(ShardCommand.Prepare prepare) {
+        if (transactions.isFull()) {
+            return AGAIN;
+        }
+        List<String> subjects = prepare.steps().stream().map(StepRules::subject).toList();
+        return run(prepare.steps(), writes -> transactions.add(
+                new OpenTransaction(prepare.transaction(), prepare.shards(), clock.nowMillis(), false, subjects, writes)));
+    }
+
+    /** A prepared write may be acknowledged already, so a list must wait for it. It need not wait for later ones. */
+    private ShardAnswer scan(ShardCommand.Scan scan) {
+        boolean waits = transactions.writing(scan.prefix()).anyMatch(open -> open.sinceMillis() <= scan.askedMillis());
+        return waits ? AGAIN : rows.scan(scan, position());
+    }
+
+    private ShardAnswer acquire(ShardCommand.Acquire wish) {
+        if (transactions.reserves(StepRules.lockSubject(wish.name()))) {
+            return AGAIN;
+        }
+        locks.acquire(wish, sessions.get(wish.session()).owner(), ++counter, clock.nowMillis());
+        return new ShardAnswer.Locked(locks.read(wish.name()), position());
+    }
+
+    private void requireRoom(List<LedgerValue> writes) {
+        long room = Math.max(0, bytesMax - rows.bytes() - transactions.bytes());
+        if (ShardRows.weight(writes) > room && rows.growth(writes) > room) {
+            throw new LedgerException(LedgerException.Reason.FULL, "the shard may hold " + bytesMax + " bytes: delete keys");
+        }
+    }
+
+    private void write(LedgerValue row) {
+        if (rows.write(row) && StepRules.isKey(row.key())) {
+            feed.add(row);
+        }
+    }
+
+    /** Returns an immutable copy. It shares the values, so it costs one reference for each row. */
+    public List<SnapshotPiece> snapshot() {
+        List<SnapshotPiece> pieces = new ArrayList<>();
+        pieces.add(new SnapshotPiece.Head(clock, counter, feed.forgotten(), receipts.all(), transactions.all(), sessions.all(), locks.all()));
+        cut(rows.all(), part -> pieces.add(new SnapshotPiece.Rows(part)));
+        cut(feed.since(feed.forgotten()), part -> pieces.add(new SnapshotPiece.Changes(part)));
+        return pieces;
+    }
+
+    private static void cut(List<LedgerValue> values, Consumer<List<LedgerValue>> parts) {
+        for (int end = 0; end < values.size(); ) {
+            int start = end;
+            for (long weight = 0; end < values.size() && weight < PIECE_BYTES; end++) {
+                weight += ShardRows.weight(values.get(end));
+            }
+            parts.accept(values.subList(start, end));
+        }
+    }
+
+    private void restore(SnapshotPiece piece) {
+        switch (piece) {
+            case SnapshotPiece.Head head -> {
+                clock = head.clock();
+                counter = head.counter();
+                head.receipts().forEach(receipts::put);
+                head.transactions().forEach(transactions::add);
+                head.sessions().forEach(sessions::put);
+                head.tickets().forEach(locks::put);
+            }
+            case SnapshotPiece.Rows part -> part.rows().forEach(rows::write);
+            case SnapshotPiece.Changes part -> part.changes().forEach(feed::add);
+        }
+    }
+
+    /** Returns the next changes under a prefix. Fails with {@code COMPACTED} if they are no longer kept. */
+    public ChangeFeed.Stretch changes(String prefix, long after) {
+        return feed.read(prefix, after);
+    }
+
+    /** Returns what brings a tree from a position to the present one. */
+    public KeyTree.Delta deltaSince(long position) {
+        boolean whole = position < feed.forgotten();
+        return new KeyTree.Delta(whole, whole ? rows.all() : feed.since(position), position());
+    }
+
+    public long position() {
+        return feed.position();
+    }
+
+    public long nowMillis() {
+        return clock.nowMillis();
+    }
+
+    public List<OpenTransaction> transactions() {
+        return transactions.all();
+    }
+
+    public List<LedgerSession> sessions() {
+        return sessions.all().stream().map(SessionTable.Timed::session).toList();
+    }
+
+    public int keys() {
+        return rows.size();
+    }
+
+    public long bytes() {
+        return rows.bytes();
+    }
+}

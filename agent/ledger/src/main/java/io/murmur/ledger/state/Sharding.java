@@ -1,0 +1,39 @@
+package io.murmur.ledger.state;
+
+import io.murmur.ledger.api.LedgerStep;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** The shard of a key, by jump consistent hashing (Lamping and Veach, 2014). */
+public final class Sharding {
+
+    /** Sessions and locks share a shard, so that the end of a session releases its locks at the same moment. */
+    public static final int LOCK_SHARD = 0;
+
+    private Sharding() {}
+
+    public static int shardOf(LedgerStep step, int shards) {
+        return step instanceof LedgerStep.ExpectLock ? LOCK_SHARD : shardOf(step.key(), shards);
+    }
+
+    public static int shardOf(String key, int shards) {
+        long state = hash(key);
+        long shard = 0;
+        for (long next = 0; next < shards; ) {
+            shard = next;
+            state = state * 2862933555777941757L + 1;
+            next = ((shard + 1) << 31) / ((state >>> 33) + 1);
+        }
+        return (int) shard;
+    }
+
+    /** Returns FNV-1a of the UTF-8 bytes, mixed by the last step of SplitMix64. */
+    public static long hash(String text) {
+        long hash = 0xcbf29ce484222325L;
+        for (byte next : text.getBytes(UTF_8)) {
+            hash = (hash ^ (next & 0xFF)) * 0x100000001b3L;
+        }
+        hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
+        hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
+        return hash ^ (hash >>> 31);
+    }
+}

@@ -1,0 +1,99 @@
+package io.murmur.ledger.state;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.ledger.api.LedgerStep;
+import io.murmur.protocol.wire.Bytes;
+import java.util.List;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Which steps are well-formed, and what they touch. The names of locks and partitions begin with NUL, as no key does. */
+public final class StepRules {
+    public static final int TRACE_CHARS_MAX = 128;
+
+    private StepRules() {}
+
+    public static void check(List<LedgerStep> steps) {
+        require(!steps.isEmpty() && steps.size() <= LedgerLimits.STEPS_MAX,
+                "a transaction has 1 to " + LedgerLimits.STEPS_MAX + " steps");
+        for (LedgerStep step : steps) {
+            checkKey(step.key());
+            checkValue(payload(step));
+        }
+        checkWeight(weight(steps));
+    }
+
+    public static void checkKey(String key) {
+        require(!key.isEmpty(), "a key is not empty");
+        checkPrefix(key);
+    }
+
+    public static void checkPrefix(String prefix) {
+        byte[] bytes = prefix.getBytes(UTF_8);
+        require(bytes.length <= LedgerLimits.KEY_BYTES_MAX, "a key has at most " + LedgerLimits.KEY_BYTES_MAX + " bytes");
+        require(prefix.indexOf(0) < 0 && new String(bytes, UTF_8).equals(prefix), "a key is Unicode text without NUL");
+    }
+
+    static void checkValue(Bytes value) {
+        require(value.length() <= LedgerLimits.VALUE_BYTES_MAX, "a value has at most " + LedgerLimits.VALUE_BYTES_MAX + " bytes");
+    }
+
+    static void checkWeight(long bytes) {
+        require(bytes <= LedgerLimits.TRANSACTION_BYTES_MAX,
+                "a transaction carries, reads or writes at most " + LedgerLimits.TRANSACTION_BYTES_MAX + " bytes");
+    }
+
+    /** Fails a request as {@code INVALID} unless a condition holds. */
+    public static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new LedgerException(LedgerException.Reason.INVALID, message);
+        }
+    }
+
+    public static boolean mayWrite(LedgerStep step) {
+        return switch (step) {
+            case LedgerStep.Put _, LedgerStep.Delete _, LedgerStep.Add _, LedgerStep.Call _ -> true;
+            case LedgerStep.Get _, LedgerStep.ExpectVersion _, LedgerStep.ExpectValue _, LedgerStep.ExpectLock _ -> false;
+        };
+    }
+
+    /** Returns the name under which a lock is reserved, and appears in the feed of changes. */
+    public static String lockSubject(String name) {
+        return "\0l" + name + "\0";
+    }
+
+    /** Returns what a prepared transaction reserves for a step. The records of a partition begin with it. */
+    static String subject(LedgerStep step) {
+        return switch (step) {
+            case LedgerStep.Call call -> "\0m" + call.machine() + "\0" + call.key() + "\0";
+            case LedgerStep.ExpectLock lock -> lockSubject(lock.key());
+            default -> step.key();
+        };
+    }
+
+    static boolean isKey(String subject) {
+        return subject.charAt(0) != 0;
+    }
+
+    /** The empty prefix stands for all keys, but for no lock or record. */
+    static boolean matches(String subject, String prefix) {
+        return prefix.isEmpty() ? isKey(subject) : subject.startsWith(prefix);
+    }
+
+    static int weight(List<LedgerStep> steps) {
+        int weight = 0;
+        for (LedgerStep step : steps) {
+            weight += 20 + 3 * subject(step).length() + payload(step).length();
+        }
+        return weight;
+    }
+
+    private static Bytes payload(LedgerStep step) {
+        return switch (step) {
+            case LedgerStep.Put put -> put.value();
+            case LedgerStep.ExpectValue expect -> expect.value();
+            case LedgerStep.Call call -> call.command();
+            default -> Bytes.NONE;
+        };
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * What the log of a shard means. {@link io.murmur.ledger.state.ShardState} applies batches of commands. Nothing here
+ * has a thread, a clock, a file or a random source, so equal logs give equal states.
+ */
+@NullMarked
+package io.murmur.ledger.state;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,165 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.Ledger;
+import io.murmur.ledger.api.LedgerEvent;
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.api.LedgerSwarm;
+import io.murmur.ledger.exchange.ExchangeMachine;
+import io.murmur.protocol.wire.Bytes;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+
+/** Real ledgers on loopback in one process. A map stands for the gossip between them. */
+final class LedgerCluster implements AutoCloseable {
+    static final Bytes SECRET = text("the key of the swarm");
+    private static final Logger RATIS = Logger.getLogger("org.apache.ratis");
+
+    final Queue<LedgerEvent> events = new ConcurrentLinkedQueue<>();
+    final Map<String, List<Bytes>> secrets = new ConcurrentHashMap<>();
+    LedgerSettings.Pacing pacing = new LedgerSettings.Pacing(Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
+    boolean durable = true;
+
+    private final Path folder;
+    private final LedgerSettings.Layout layout;
+    private final Map<String, LedgerSwarm.Announced> cards = new ConcurrentHashMap<>();
+    private final Map<String, LedgerNode> running = new ConcurrentHashMap<>();
+    private final Map<String, Integer> ports = new ConcurrentHashMap<>();
+
+    LedgerCluster(Path folder, int shards, String... founders) {
+        quieten();
+        this.folder = folder;
+        this.layout = new LedgerSettings.Layout(List.of(founders), shards, Math.min(3, founders.length), 1L << 30);
+    }
+
+    static void quieten() {
+        RATIS.setLevel(Level.parse(System.getProperty("ratis.log", "OFF")));
+    }
+
+    static Bytes text(String text) {
+        return Bytes.of(text.getBytes(UTF_8));
+    }
+
+    /** Returns a port below those that the system gives to connections, so that it stays free during a restart. */
+    static int freePort() {
+        int port = ThreadLocalRandom.current().nextInt(10_000, 30_000);
+        try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            return port;
+        } catch (IOException _) {
+            return freePort();
+        }
+    }
+
+    static LedgerException.Reason failure(CompletableFuture<?> request) {
+        return assertInstanceOf(LedgerException.class, assertThrows(CompletionException.class, request::join).getCause()).reason();
+    }
+
+    int port(String name) {
+        return ports.computeIfAbsent(name, _ -> freePort());
+    }
+
+    void start(String... names) throws IOException {
+        for (String name : names) {
+            var bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), port(name));
+            var settings = new LedgerSettings(name, "", bind, "127.0.0.1:" + port(name), folder.resolve(name), durable, layout, pacing);
+            running.put(name, LedgerNode.start(settings, new Gossip(name), List.of(new ExchangeMachine())));
+        }
+    }
+
+    void stop(String... names) {
+        try (ExecutorService together = Executors.newCachedThreadPool()) {
+            for (String name : names) {
+                together.execute(requireNonNull(running.remove(name))::close);
+            }
+        }
+        for (String name : names) {
+            cards.computeIfPresent(name, (_, old) -> new LedgerSwarm.Announced(name, false, old.card()));
+        }
+    }
+
+    /** Returns an agent's ledger, once the agent has joined it. */
+    Ledger at(String name) {
+        await(name + " joins", () -> !status(name).ledger().isEmpty());
+        return requireNonNull(running.get(name)).ledger();
+    }
+
+    LedgerStatus status(String name) {
+        return requireNonNull(running.get(name)).ledger().status();
+    }
+
+    boolean reports(String name, String words) {
+        return status(name).troubles().stream().anyMatch(trouble -> trouble.message().contains(words));
+    }
+
+    <T extends LedgerEvent> List<T> seen(Class<T> kind) {
+        return events.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    void await(String what, BooleanSupplier condition) {
+        long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+        while (!condition.getAsBoolean()) {
+            assertTrue(System.nanoTime() - end < 0, () -> "never: " + what + "\n" + seen(LedgerEvent.Troubled.class)
+                    + running.keySet().stream().map(name -> "\n" + name + " " + status(name)).toList());
+            LockSupport.parkNanos(10_000_000);
+        }
+    }
+
+    @Override
+    public void close() {
+        stop(running.keySet().toArray(String[]::new));
+    }
+
+    private final class Gossip implements LedgerSwarm {
+        private final String name;
+
+        Gossip(String name) {
+            this.name = name;
+        }
+
+        @Override
+        public void announce(Bytes card) {
+            cards.put(name, new Announced(name, true, card));
+        }
+
+        @Override
+        public List<Announced> agents() {
+            return List.copyOf(cards.values());
+        }
+
+        @Override
+        public List<Bytes> secrets() {
+            return secrets.getOrDefault(name, List.of(SECRET));
+        }
+
+        @Override
+        public void observe(LedgerEvent event) {
+            if (!(event instanceof LedgerEvent.Committed)) {
+                events.add(event);
+            }
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.murmur.ledger.request;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerStep;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.ShardCommand;
+import io.murmur.ledger.state.SteppedShard;
+import io.murmur.protocol.wire.Bytes;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+@Timeout(60)
+class ShardLaneTest {
+    private static final ShardCommand ADD = new ShardCommand.Run(List.of(new LedgerStep.Add("n", 1)));
+    private static final Duration LONG = Duration.ofMinutes(1);
+
+    private record Network(Function<Parcel, CompletableFuture<PeerReply>> carry) implements ShardRoutes {
+        @Override
+        public CompletableFuture<PeerReply> send(int shard, PeerRequest.Body request, Duration timeout) {
+            return carry.apply(((PeerRequest.Submit) request).parcel());
+        }
+
+        @Override
+        public void requireMachine(String name) {}
+    }
+
+    @Test
+    void aCommandIsAppliedOnceThoughAnswersAreLostAndLeadersChange() {
+        SteppedShard shard = new SteppedShard(1000);
+        AtomicInteger attempts = new AtomicInteger();
+        Network network = new Network(parcel -> {
+            int attempt = attempts.getAndIncrement() % 4;
+            PeerReply reply = attempt % 2 == 0 ? new PeerReply.Declined("no leader") : new PeerReply.Answered(shard.apply(parcel));
+            return attempt == 1 ? CompletableFuture.failedFuture(new IOException()) : CompletableFuture.completedFuture(reply);
+        });
+        ShardLane lane = new ShardLane(0, network, LONG);
+        Stream.generate(() -> lane.submit(ADD, RequestTerms.within(LONG))).limit(2000).toList().forEach(CompletableFuture::join);
+        assertEquals(2000, shard.counter("n"));
+    }
+
+    @Test
+    void onlyAWriteThatWasSentHasAnUnknownOutcomeAndTheQueueIsBounded() {
+        ShardLane lane = new ShardLane(0, new Network(_ -> new CompletableFuture<>()), LONG);
+        ShardCommand heavy = new ShardCommand.Run(List.of(new LedgerStep.Put("k", Bytes.of(new byte[1 << 18]))));
+        var answers = Stream.generate(() -> lane.submit(heavy, RequestTerms.within(LONG))).limit(200).toList();
+        lane.close();
+        var reasons = answers.stream().map(answer -> LedgerException.of(answer.exceptionNow()).reason()).toList();
+        assertEquals(LedgerException.Reason.OUTCOME_UNKNOWN, reasons.get(0));
+        assertEquals(LedgerException.Reason.UNAVAILABLE, reasons.get(1));
+        assertEquals(LedgerException.Reason.BUSY, reasons.getLast());
+    }
+}
