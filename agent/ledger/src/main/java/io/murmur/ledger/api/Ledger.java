@@ -29,7 +29,8 @@ public interface Ledger {
 
     /** Writes a key, and returns its new version. */
     default CompletableFuture<Long> put(String key, Bytes value) {
-        return transact(List.of(new LedgerStep.Put(key, value))).thenApply(result -> result.last().version());
+        return transact(List.of(new LedgerStep.Put(key, value)))
+                .thenApply(result -> result.last().version());
     }
 
     /** Writes a key if it has this version. Version 0 asks that the key is missing. */
@@ -39,7 +40,8 @@ public interface Ledger {
 
     /** Deletes a key, and returns whether it was there. */
     default CompletableFuture<Boolean> delete(String key) {
-        return transact(List.of(new LedgerStep.Delete(key))).thenApply(result -> result.last().exists());
+        return transact(List.of(new LedgerStep.Delete(key)))
+                .thenApply(result -> result.last().exists());
     }
 
     /**

@@ -17,6 +17,9 @@ public record LedgerLock(String name, int permits, List<Holder> holders, int wai
 
     /** Returns the fencing token of a session, if that session holds a permit. */
     public OptionalLong token(long session) {
-        return holders.stream().filter(holder -> holder.session() == session).mapToLong(Holder::token).findAny();
+        return holders.stream()
+                .filter(holder -> holder.session() == session)
+                .mapToLong(Holder::token)
+                .findAny();
     }
 }

@@ -16,8 +16,15 @@ import java.util.List;
  * @param durable whether the log is forced to the disk; if not, every start makes a new, empty member
  * @param founding what a new ledger is made of; an agent that finds a ledger ignores it
  */
-public record LedgerSettings(String name, String zone, InetSocketAddress bind, String advertised, Path directory,
-        boolean durable, Layout founding, Pacing pacing) {
+public record LedgerSettings(
+        String name,
+        String zone,
+        InetSocketAddress bind,
+        String advertised,
+        Path directory,
+        boolean durable,
+        Layout founding,
+        Pacing pacing) {
 
     public LedgerSettings {
         require(!name.isEmpty(), "an agent of the ledger needs a name");
@@ -35,11 +42,14 @@ public record LedgerSettings(String name, String zone, InetSocketAddress bind, S
 
         public Layout {
             founders = founders.stream().distinct().sorted().toList();
-            require(shards >= 1 && shards <= LedgerLimits.SHARDS_MAX,
+            require(
+                    shards >= 1 && shards <= LedgerLimits.SHARDS_MAX,
                     "a ledger has 1 to " + LedgerLimits.SHARDS_MAX + " shards, not " + shards);
-            require(replicas >= 1 && replicas <= LedgerLimits.REPLICAS_MAX,
+            require(
+                    replicas >= 1 && replicas <= LedgerLimits.REPLICAS_MAX,
                     "a shard has 1 to " + LedgerLimits.REPLICAS_MAX + " replicas, not " + replicas);
-            require(founders.isEmpty() || founders.size() >= replicas,
+            require(
+                    founders.isEmpty() || founders.size() >= replicas,
                     replicas + " replicas need as many founders, not " + founders.size());
             require(shardBytesMax > 0, "a shard needs room for keys");
         }
@@ -59,9 +69,11 @@ public record LedgerSettings(String name, String zone, InetSocketAddress bind, S
 
         public Pacing {
             require(electionTimeout.toMillis() >= 50, "the election timeout is at least 50 ms");
-            require(deadline.isPositive() && deadline.compareTo(LedgerLimits.DEADLINE_MAX) <= 0,
+            require(
+                    deadline.isPositive() && deadline.compareTo(LedgerLimits.DEADLINE_MAX) <= 0,
                     "the deadline is more than 0 and at most a minute");
-            require(replaceAfter.compareTo(electionTimeout) > 0,
+            require(
+                    replaceAfter.compareTo(electionTimeout) > 0,
                     "the time until a member is replaced must be longer than the election timeout");
             require(snapshotEntries > 0, "a snapshot covers at least one entry");
         }

@@ -11,7 +11,13 @@ import java.util.List;
 public record LedgerStatus(String ledger, List<OfShard> shards, List<LedgerTrouble> troubles) {
 
     /** This agent's part in a shard. */
-    public enum Part { NONE, JOINING, FOLLOWER, CANDIDATE, LEADER }
+    public enum Part {
+        NONE,
+        JOINING,
+        FOLLOWER,
+        CANDIDATE,
+        LEADER
+    }
 
     /**
      * One shard. Without a replica here, the numbers are 0 and the names are what gossip says.
@@ -19,6 +25,17 @@ public record LedgerStatus(String ledger, List<OfShard> shards, List<LedgerTroub
      * @param leader an agent's name, or empty
      * @param keys how many keys and records of state machines it holds
      */
-    public record OfShard(int shard, Part part, String leader, List<String> members, long term, long commitIndex,
-            long appliedIndex, long keys, long bytes, long snapshotBytes, int sessions, int openTransactions) {}
+    public record OfShard(
+            int shard,
+            Part part,
+            String leader,
+            List<String> members,
+            long term,
+            long commitIndex,
+            long appliedIndex,
+            long keys,
+            long bytes,
+            long snapshotBytes,
+            int sessions,
+            int openTransactions) {}
 }

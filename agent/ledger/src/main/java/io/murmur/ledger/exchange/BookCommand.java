@@ -15,7 +15,8 @@ sealed interface BookCommand {
      * @param whole whether it is refused unless it is filled at once
      * @param transfer cash that the trader brings from another book in the same transaction, or takes there
      */
-    record Order(int trader, long number, boolean buys, int price, int quantity, boolean whole, long transfer) implements BookCommand {}
+    record Order(int trader, long number, boolean buys, int price, int quantity, boolean whole, long transfer)
+            implements BookCommand {}
 
     /** Ends the doubt about an order: it is refused from now on. The answer is the trader's account. */
     record Settle(int trader, long number) implements BookCommand {}

@@ -2,6 +2,8 @@ package io.murmur.ledger.exchange;
 
 import io.murmur.ledger.api.LedgerValue;
 import io.murmur.ledger.api.PartitionRecords;
+import io.murmur.ledger.exchange.BookStatement.Resting;
+import io.murmur.ledger.exchange.BookStatement.Turnover;
 import io.murmur.ledger.format.RecordFormat;
 import io.murmur.protocol.wire.Bytes;
 import java.util.HexFormat;
@@ -9,8 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import io.murmur.ledger.exchange.BookStatement.Resting;
-import io.murmur.ledger.exchange.BookStatement.Turnover;
 
 /** One symbol's book during one command. The keys of resting orders sort by price and then by time. */
 final class OrderBook {
@@ -28,11 +28,15 @@ final class OrderBook {
 
     OrderBook(PartitionRecords records) {
         this.records = records;
-        this.turnover = records.get(TURNOVER).map(bytes -> Turnover.FORMAT.decode(bytes.toArray())).orElse(new Turnover(0, 0, 0, 0, 0, 0));
+        this.turnover = records.get(TURNOVER)
+                .map(bytes -> Turnover.FORMAT.decode(bytes.toArray()))
+                .orElse(new Turnover(0, 0, 0, 0, 0, 0));
     }
 
     void place(BookCommand.Order order) {
-        require(order.price() > 0 && order.quantity() > 0 && order.quantity() <= QUANTITY_MAX, "no such price or quantity");
+        require(
+                order.price() > 0 && order.quantity() > 0 && order.quantity() <= QUANTITY_MAX,
+                "no such price or quantity");
         TraderAccount account = update(order.trader(), old -> old.placed(order));
         require(order.number() > account.settled(), "the trader has given up this order");
         turnover = turnover.placed(order.quantity());
@@ -53,7 +57,9 @@ final class OrderBook {
     /** Fills an order from the best resting ones, at their prices. Returns the quantity that is left. */
     private int match(BookCommand.Order order) {
         int left = order.quantity();
-        while (left > 0 && records.next(order.buys() ? ASKS : BIDS, "").orElse(null) instanceof LedgerValue row) {
+        String side = order.buys() ? ASKS : BIDS;
+        for (var next = records.next(side, ""); left > 0 && next.isPresent(); next = records.next(side, "")) {
+            LedgerValue row = next.get();
             Resting best = Resting.FORMAT.decode(row.value().toArray());
             if (order.buys() ? best.price() > order.price() : best.price() < order.price()) {
                 break;
@@ -78,7 +84,8 @@ final class OrderBook {
     }
 
     BookStatement statement() {
-        return new BookStatement(turnover, all(ACCOUNTS, TraderAccount.FORMAT), all(BIDS, Resting.FORMAT), all(ASKS, Resting.FORMAT));
+        return new BookStatement(
+                turnover, all(ACCOUNTS, TraderAccount.FORMAT), all(BIDS, Resting.FORMAT), all(ASKS, Resting.FORMAT));
     }
 
     private TraderAccount update(int trader, UnaryOperator<TraderAccount> change) {
@@ -92,7 +99,10 @@ final class OrderBook {
     }
 
     private <T> List<T> all(String prefix, RecordFormat<T> format) {
-        return Stream.iterate(records.next(prefix, ""), Optional::isPresent, row -> records.next(prefix, row.orElseThrow().key()))
+        return Stream.iterate(
+                        records.next(prefix, ""),
+                        Optional::isPresent,
+                        row -> records.next(prefix, row.orElseThrow().key()))
                 .map(row -> format.decode(row.orElseThrow().value().toArray()))
                 .toList();
     }

@@ -18,7 +18,9 @@ import java.util.stream.IntStream;
 public final class TradingFloor {
 
     /** With three shards, each holds five of them. */
-    public static final List<String> SYMBOLS = List.of("COOT", "CROW", "DOVE", "DUCK", "EMU", "GULL", "HAWK", "IBIS", "JAY", "KITE", "KIWI", "LARK", "LOON", "OWL", "RAIL");
+    public static final List<String> SYMBOLS = List.of(
+            "COOT", "CROW", "DOVE", "DUCK", "EMU", "GULL", "HAWK", "IBIS", "JAY", "KITE", "KIWI", "LARK", "LOON", "OWL",
+            "RAIL");
 
     /** One trade in so many sells in one book and buys in another. */
     private static final int SWAP_ODDS = 100;
@@ -56,7 +58,9 @@ public final class TradingFloor {
         CompletableFuture.allOf(IntStream.range(0, OrderBook.TRADERS)
                         .mapToObj(trader -> {
                             SplittableRandom random = seeds.split();
-                            return CompletableFuture.runAsync(() -> work(trader, random, schedule, began + time.toNanos()), Thread::startVirtualThread);
+                            return CompletableFuture.runAsync(
+                                    () -> work(trader, random, schedule, began + time.toNanos()),
+                                    Thread::startVirtualThread);
                         })
                         .toArray(CompletableFuture<?>[]::new))
                 .join();
@@ -89,7 +93,9 @@ public final class TradingFloor {
     }
 
     private void work(int trader, SplittableRandom random, LongSupplier schedule, long endNanos) {
-        for (long due = schedule.getAsLong(); due - endNanos < 0 && System.nanoTime() - endNanos < 0; due = schedule.getAsLong()) {
+        for (long due = schedule.getAsLong();
+                due - endNanos < 0 && System.nanoTime() - endNanos < 0;
+                due = schedule.getAsLong()) {
             while (due - System.nanoTime() > 0) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }
@@ -108,7 +114,8 @@ public final class TradingFloor {
         int quantity = random.nextInt(1, 11);
         if (random.nextInt(SWAP_ODDS) != 0) {
             int price = PRICE + random.nextInt(-SPREAD, SPREAD + 1);
-            return List.of(new Leg(book, new BookCommand.Order(trader, number, random.nextBoolean(), price, quantity, false, 0)));
+            return List.of(new Leg(
+                    book, new BookCommand.Order(trader, number, random.nextBoolean(), price, quantity, false, 0)));
         }
         int other = (book + random.nextInt(1, SYMBOLS.size())) % SYMBOLS.size();
         long cash = (long) quantity * PRICE;
@@ -120,15 +127,23 @@ public final class TradingFloor {
     /** Returns whether the orders were taken. In doubt it asks the first book only: the audit checks the other. */
     private boolean place(List<Leg> legs) {
         try {
-            return transact.apply(legs.stream().map(leg -> leg.order.at(SYMBOLS.get(leg.book))).toList()).join().committed();
+            return transact.apply(legs.stream()
+                            .map(leg -> leg.order.at(SYMBOLS.get(leg.book)))
+                            .toList())
+                    .join()
+                    .committed();
         } catch (CompletionException | LedgerException e) {
             if (LedgerException.of(e).reason() != LedgerException.Reason.OUTCOME_UNKNOWN) {
                 LockSupport.parkNanos(PAUSE_NANOS);
                 return false;
             }
             BookCommand.Order order = legs.getFirst().order;
-            LedgerStep settle = new BookCommand.Settle(order.trader(), order.number()).at(SYMBOLS.get(legs.getFirst().book));
-            return TraderAccount.FORMAT.decode(insist(List.of(settle)).last().value().toArray()).last() == order.number();
+            LedgerStep settle =
+                    new BookCommand.Settle(order.trader(), order.number()).at(SYMBOLS.get(legs.getFirst().book));
+            return TraderAccount.FORMAT
+                            .decode(insist(List.of(settle)).last().value().toArray())
+                            .last()
+                    == order.number();
         }
     }
 

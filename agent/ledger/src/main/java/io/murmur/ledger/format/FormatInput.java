@@ -1,8 +1,9 @@
 package io.murmur.ledger.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.murmur.protocol.wire.Bytes;
 import java.util.Objects;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Reads what {@link FormatOutput} wrote. */
 final class FormatInput {

@@ -1,8 +1,9 @@
 package io.murmur.ledger.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.murmur.protocol.wire.Bytes;
 import java.util.Arrays;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A growing array of numbers (zigzag varints), and of bytes behind their length. */
 final class FormatOutput {

@@ -1,5 +1,7 @@
 package io.murmur.ledger.format;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import static java.util.Objects.requireNonNull;
 
 /** Files of frames: each has its length, its CRC-32C and one encoded value. An empty frame ends the file. */
 public final class FramedFiles {
@@ -69,12 +70,17 @@ public final class FramedFiles {
             return List.of();
         }
         try (Stream<Path> paths = Files.list(folder)) {
-            return paths.filter(path -> path.toFile().getName().startsWith(prefix)).sorted().toList();
+            return paths.filter(path -> path.toFile().getName().startsWith(prefix))
+                    .sorted()
+                    .toList();
         }
     }
 
     private static void writeFrame(OutputStream out, byte[] frame) throws IOException {
-        out.write(ByteBuffer.allocate(8).putInt(frame.length).putInt(checksum(frame)).array());
+        out.write(ByteBuffer.allocate(8)
+                .putInt(frame.length)
+                .putInt(checksum(frame))
+                .array());
         out.write(frame);
     }
 

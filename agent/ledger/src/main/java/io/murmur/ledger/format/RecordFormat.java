@@ -1,19 +1,20 @@
 package io.murmur.ledger.format;
 
+import static java.util.Objects.requireNonNull;
+
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import static java.util.Objects.requireNonNull;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 
 /**
  * The encoding of a record, derived from its declaration.
@@ -27,14 +28,21 @@ public final class RecordFormat<T> {
     private record Coding(BiConsumer<FormatOutput, Object> write, Function<FormatInput, Object> read) {}
 
     private static final Map<Type, Coding> SIMPLE = Map.of(
-            long.class, new Coding((out, value) -> out.number((Long) value), FormatInput::number),
-            int.class, new Coding((out, value) -> out.number((Integer) value), in -> Math.toIntExact(in.number())),
-            boolean.class, new Coding((out, value) -> out.number((Boolean) value ? 1 : 0), in -> in.number() != 0),
-            Bytes.class, new Coding((out, value) -> out.bytes((Bytes) value), FormatInput::bytes),
-            String.class, new Coding((out, value) -> out.text((String) value), FormatInput::text),
-            Hash.class, new Coding((out, value) -> out.text(((Hash) value).hex()), in -> Hash.parse(in.text())),
+            long.class,
+            new Coding((out, value) -> out.number((Long) value), FormatInput::number),
+            int.class,
+            new Coding((out, value) -> out.number((Integer) value), in -> Math.toIntExact(in.number())),
+            boolean.class,
+            new Coding((out, value) -> out.number((Boolean) value ? 1 : 0), in -> in.number() != 0),
+            Bytes.class,
+            new Coding((out, value) -> out.bytes((Bytes) value), FormatInput::bytes),
+            String.class,
+            new Coding((out, value) -> out.text((String) value), FormatInput::text),
+            Hash.class,
+            new Coding((out, value) -> out.text(((Hash) value).hex()), in -> Hash.parse(in.text())),
             Duration.class,
-            new Coding((out, value) -> out.number(((Duration) value).toMillis()), in -> Duration.ofMillis(in.number())));
+            new Coding(
+                    (out, value) -> out.number(((Duration) value).toMillis()), in -> Duration.ofMillis(in.number())));
 
     private final Class<T> type;
     private final Coding coding;
@@ -76,8 +84,8 @@ public final class RecordFormat<T> {
             return simple;
         }
         return switch (type) {
-            case ParameterizedType list when list.getRawType().equals(List.class) ->
-                ofList(coding(list.getActualTypeArguments()[0]));
+            case ParameterizedType list
+            when list.getRawType().equals(List.class) -> ofList(coding(list.getActualTypeArguments()[0]));
             case Class<?> named when named.isRecord() -> ofRecord(named);
             case Class<?> named when named.isEnum() -> ofEnum(List.<Object>of((Object[]) named.getEnumConstants()));
             case Class<?> named when named.isSealed() -> ofCases(List.of(named.getPermittedSubclasses()));
@@ -104,7 +112,9 @@ public final class RecordFormat<T> {
     }
 
     private static Coding ofEnum(List<Object> constants) {
-        return new Coding((out, value) -> out.number(constants.indexOf(value)), in -> constants.get(Math.toIntExact(in.number())));
+        return new Coding(
+                (out, value) -> out.number(constants.indexOf(value)),
+                in -> constants.get(Math.toIntExact(in.number())));
     }
 
     private static Coding ofCases(List<Class<?>> cases) {
@@ -120,14 +130,16 @@ public final class RecordFormat<T> {
 
     private static Coding ofRecord(Class<?> type) {
         List<RecordComponent> parts = List.of(type.getRecordComponents());
-        Coding[] codings = parts.stream().map(part -> coding(part.getGenericType())).toArray(Coding[]::new);
+        Coding[] codings =
+                parts.stream().map(part -> coding(part.getGenericType())).toArray(Coding[]::new);
         Method[] accessors = parts.stream().map(RecordComponent::getAccessor).toArray(Method[]::new);
         Arrays.stream(accessors).forEach(accessor -> accessor.setAccessible(true));
         try {
-            Constructor<?> constructor =
-                    type.getDeclaredConstructor(parts.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
+            Constructor<?> constructor = type.getDeclaredConstructor(
+                    parts.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
             constructor.setAccessible(true);
-            return new Coding((out, value) -> write(out, value, accessors, codings), in -> read(in, constructor, codings));
+            return new Coding(
+                    (out, value) -> write(out, value, accessors, codings), in -> read(in, constructor, codings));
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException(e);
         }

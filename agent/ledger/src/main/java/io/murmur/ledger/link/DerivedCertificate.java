@@ -1,5 +1,7 @@
 package io.murmur.ledger.link;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.murmur.protocol.wire.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -8,11 +10,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.Signature;
-import java.util.HexFormat;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.HexFormat;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1GeneralizedTime;
 import org.bouncycastle.asn1.ASN1Integer;
@@ -44,7 +45,9 @@ record DerivedCertificate(PrivateKey key, X509Certificate certificate) {
         // The extra bits make the remainder uniform (FIPS 186-5, A.2.1).
         byte[] bits = new byte[48];
         hkdf.generateBytes(bits, 0, bits.length);
-        BigInteger scalar = new BigInteger(1, bits).mod(curve.getN().subtract(BigInteger.ONE)).add(BigInteger.ONE);
+        BigInteger scalar = new BigInteger(1, bits)
+                .mod(curve.getN().subtract(BigInteger.ONE))
+                .add(BigInteger.ONE);
         var kind = new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, X9ObjectIdentifiers.prime256v1);
         try {
             byte[] encoded = new PrivateKeyInfo(kind, new ECPrivateKey(256, scalar)).getEncoded();
@@ -65,7 +68,8 @@ record DerivedCertificate(PrivateKey key, X509Certificate certificate) {
         return HexFormat.of().formatHex(certificate.getPublicKey().getEncoded());
     }
 
-    private static X509Certificate sign(SubjectPublicKeyInfo publicKey, PrivateKey key) throws GeneralSecurityException, IOException {
+    private static X509Certificate sign(SubjectPublicKeyInfo publicKey, PrivateKey key)
+            throws GeneralSecurityException, IOException {
         AlgorithmIdentifier algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
         X500Name name = new X500Name("CN=murmur ledger");
         V3TBSCertificateGenerator fields = new V3TBSCertificateGenerator();
@@ -80,7 +84,9 @@ record DerivedCertificate(PrivateKey key, X509Certificate certificate) {
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(key);
         signature.update(body.getEncoded());
-        byte[] whole = new DERSequence(new ASN1Encodable[] {body, algorithm, new DERBitString(signature.sign())}).getEncoded();
-        return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
+        byte[] whole =
+                new DERSequence(new ASN1Encodable[] {body, algorithm, new DERBitString(signature.sign())}).getEncoded();
+        return (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
     }
 }

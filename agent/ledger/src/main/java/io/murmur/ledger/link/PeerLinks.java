@@ -1,6 +1,5 @@
 package io.murmur.ledger.link;
 
-import org.apache.ratis.thirdparty.io.grpc.Context;
 import io.murmur.ledger.format.RecordFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,6 +20,7 @@ import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
+import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
@@ -29,9 +29,9 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
-import org.jspecify.annotations.Nullable;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.jspecify.annotations.Nullable;
 
 /** The connections to other agents, and the service that answers theirs. */
 public final class PeerLinks implements AutoCloseable {
@@ -39,11 +39,11 @@ public final class PeerLinks implements AutoCloseable {
 
     public static final String SERVICE = "murmur.Ledger";
     private static final long RECONNECT_NANOS = 250_000_000;
-    private static final MethodDescriptor<PeerRequest, PeerReply> ASK =
-            MethodDescriptor.newBuilder(new Marshalling<>(PeerRequest.FORMAT), new Marshalling<>(PeerReply.FORMAT))
-                    .setType(MethodDescriptor.MethodType.UNARY)
-                    .setFullMethodName(SERVICE + "/Ask")
-                    .build();
+    private static final MethodDescriptor<PeerRequest, PeerReply> ASK = MethodDescriptor.newBuilder(
+                    new Marshalling<>(PeerRequest.FORMAT), new Marshalling<>(PeerReply.FORMAT))
+            .setType(MethodDescriptor.MethodType.UNARY)
+            .setFullMethodName(SERVICE + "/Ask")
+            .build();
 
     private record Connection(ManagedChannel channel, AtomicLong triedNanos, AtomicBoolean used) {}
 
@@ -63,11 +63,14 @@ public final class PeerLinks implements AutoCloseable {
                     caller.onNext(reply);
                     caller.onCompleted();
                 } else {
-                    caller.onError(Status.ABORTED.withDescription(failure.getMessage()).asException());
+                    caller.onError(
+                            Status.ABORTED.withDescription(failure.getMessage()).asException());
                 }
             });
         };
-        return ServerServiceDefinition.builder(SERVICE).addMethod(ASK, ServerCalls.asyncUnaryCall(method)).build();
+        return ServerServiceDefinition.builder(SERVICE)
+                .addMethod(ASK, ServerCalls.asyncUnaryCall(method))
+                .build();
     }
 
     /** Sends a request if there is a connection. If not, it declines, so that the caller knows that nothing was sent. */
@@ -87,7 +90,8 @@ public final class PeerLinks implements AutoCloseable {
         }
         return call(channel, request, timeout)
                 .exceptionally(failure -> new PeerReply.Declined(address + " does not answer: "
-                        + Objects.requireNonNullElse(failure.getCause(), failure).getMessage()))
+                        + Objects.requireNonNullElse(failure.getCause(), failure)
+                                .getMessage()))
                 .join();
     }
 

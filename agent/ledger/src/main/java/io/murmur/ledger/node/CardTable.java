@@ -66,9 +66,12 @@ final class CardTable {
     private Optional<Seen> read(LedgerSwarm.Announced agent, long now) {
         Seen old = byName.get(agent.name());
         try {
-            AgentCard card = old != null && old.encoded.equals(agent.card()) ? old.card : AgentCard.FORMAT.decode(agent.card().toArray());
+            AgentCard card = old != null && old.encoded.equals(agent.card())
+                    ? old.card
+                    : AgentCard.FORMAT.decode(agent.card().toArray());
             long since = old != null && old.alive == agent.alive() ? old.sinceNanos : now;
-            return Optional.of(new Seen(card, agent.card(), agent.alive(), since)).filter(_ -> card.peer().name().equals(agent.name()));
+            return Optional.of(new Seen(card, agent.card(), agent.alive(), since))
+                    .filter(_ -> card.peer().name().equals(agent.name()));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
@@ -88,7 +91,11 @@ final class CardTable {
 
     /** Returns the agents that say they hold a shard. The dead are among them, because the swarm may be wrong. */
     List<LedgerPeer> holders(String ledger, int shard) {
-        return all().stream().map(Seen::card).filter(card -> card.ledger().equals(ledger) && card.shards().contains(shard)).map(AgentCard::peer).toList();
+        return all().stream()
+                .map(Seen::card)
+                .filter(card -> card.ledger().equals(ledger) && card.shards().contains(shard))
+                .map(AgentCard::peer)
+                .toList();
     }
 
     /** Returns for how long no new agent has appeared. */

@@ -16,11 +16,12 @@ final class Chores {
         void run() throws IOException;
     }
 
-    private final ScheduledExecutorService clock =
-            Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("ledger-clock").daemon().factory());
+    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("ledger-clock").daemon().factory());
 
     // Hashing and snapshots would occupy the carriers of virtual threads, which serve the agent's API.
-    private final ExecutorService workers = Executors.newCachedThreadPool(Thread.ofPlatform().name("ledger-", 0).daemon().factory());
+    private final ExecutorService workers = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("ledger-", 0).daemon().factory());
 
     private final TroubleBoard troubles;
 

@@ -1,9 +1,9 @@
 package io.murmur.ledger.node;
 
-import io.murmur.ledger.link.PeerReply;
-import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.RaftHost;
@@ -25,13 +25,15 @@ final class JoinedLedger {
     private final List<ReplicaSlot> slots;
     private final LeaderFinder finder;
     private final ShardLanes lanes;
-private Set<LedgerPeer> stuck = Set.of();
+    private Set<LedgerPeer> stuck = Set.of();
 
     JoinedLedger(NodeContext node, RaftHost host, Charter charter, PeerDesk desk) {
         this.node = node;
         this.host = host;
         this.charter = charter;
-        slots = IntStream.range(0, charter.shards()).mapToObj(shard -> new ReplicaSlot(node, host, charter, shard)).toList();
+        slots = IntStream.range(0, charter.shards())
+                .mapToObj(shard -> new ReplicaSlot(node, host, charter, shard))
+                .toList();
         finder = new LeaderFinder(node, charter, slots, desk::answer);
         lanes = new ShardLanes(charter, finder, node.electionTimeouts(2));
     }
@@ -60,7 +62,9 @@ private Set<LedgerPeer> stuck = Set.of();
         Set<LedgerPeer> heard = new HashSet<>(Set.of(node.self()));
         for (ReplicaSlot slot : slots) {
             slot.replica().map(ShardReplica::group).ifPresent(group -> {
-                group.silences().forEach((peer, silence) -> (silence.compareTo(node.electionTimeouts(5)) > 0 ? missed : heard).add(peer));
+                group.silences()
+                        .forEach((peer, silence) ->
+                                (silence.compareTo(node.electionTimeouts(5)) > 0 ? missed : heard).add(peer));
                 if (slot.isLeaderless()) {
                     missed.addAll(group.members());
                 }
@@ -75,12 +79,18 @@ private Set<LedgerPeer> stuck = Set.of();
     }
 
     private void findOtherLedgers() {
-        String others = node.cards().alive()
+        String others = node.cards()
+                .alive()
                 .filter(card -> !card.ledger().isEmpty() && !card.ledger().equals(charter.ledger()))
                 .map(card -> card.peer().name())
                 .limit(5)
                 .collect(Collectors.joining(", "));
-        node.troubles().set(!others.isEmpty(), -1, LedgerTrouble.Cause.OTHER_LEDGER, "the swarm has a second ledger, at " + others);
+        node.troubles()
+                .set(
+                        !others.isEmpty(),
+                        -1,
+                        LedgerTrouble.Cause.OTHER_LEDGER,
+                        "the swarm has a second ledger, at " + others);
     }
 
     ShardLanes lanes() {
@@ -100,7 +110,9 @@ private Set<LedgerPeer> stuck = Set.of();
 
     private LedgerStatus.OfShard hearsay(int shard) {
         String leader = finder.leader(shard).map(LedgerPeer::name).orElse("");
-        List<String> holders = node.cards().holders(charter.ledger(), shard).stream().map(LedgerPeer::name).toList();
+        List<String> holders = node.cards().holders(charter.ledger(), shard).stream()
+                .map(LedgerPeer::name)
+                .toList();
         return new LedgerStatus.OfShard(shard, LedgerStatus.Part.NONE, leader, holders, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 

@@ -25,7 +25,11 @@ final class LeaderFinder implements ShardRoutes {
     private final Function<PeerRequest, CompletableFuture<PeerReply>> local;
     private final Map<Integer, LedgerPeer> leaders = new ConcurrentHashMap<>();
 
-    LeaderFinder(NodeContext node, Charter charter, List<ReplicaSlot> slots, Function<PeerRequest, CompletableFuture<PeerReply>> local) {
+    LeaderFinder(
+            NodeContext node,
+            Charter charter,
+            List<ReplicaSlot> slots,
+            Function<PeerRequest, CompletableFuture<PeerReply>> local) {
         this.node = node;
         this.charter = charter;
         this.slots = slots;
@@ -34,7 +38,9 @@ final class LeaderFinder implements ShardRoutes {
 
     @Override
     public CompletableFuture<PeerReply> send(int shard, PeerRequest.Body body, Duration timeout) {
-        LedgerPeer peer = slots.get(shard).leading().isPresent() ? node.self() : leader(shard).orElseGet(() -> guess(shard));
+        LedgerPeer peer = slots.get(shard).leading().isPresent()
+                ? node.self()
+                : leader(shard).orElseGet(() -> guess(shard));
         PeerRequest request = new PeerRequest(peer.id(), charter.ledger(), shard, body);
         CompletableFuture<PeerReply> sent = peer.equals(node.self())
                 ? local.apply(request).orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
@@ -54,7 +60,9 @@ final class LeaderFinder implements ShardRoutes {
 
     private LedgerPeer guess(int shard) {
         List<LedgerPeer> known = new ArrayList<>(node.cards().holders(charter.ledger(), shard));
-        slots.get(shard).replica().ifPresent(replica -> known.addAll(replica.group().members()));
+        slots.get(shard)
+                .replica()
+                .ifPresent(replica -> known.addAll(replica.group().members()));
         if (known.isEmpty()) {
             known.addAll(charter.members().get(shard));
         }
@@ -65,7 +73,8 @@ final class LeaderFinder implements ShardRoutes {
     public void requireMachine(String name) {
         for (CardTable.Seen seen : node.cards().all()) {
             if (seen.alive() && !seen.card().machines().contains(name)) {
-                throw new LedgerException(LedgerException.Reason.INVALID, seen.card().peer().name() + " has no state machine " + name);
+                throw new LedgerException(
+                        LedgerException.Reason.INVALID, seen.card().peer().name() + " has no state machine " + name);
             }
         }
     }

@@ -30,15 +30,20 @@ final class LedgerFounding {
 
     /** Tries once. Returns what the agent waits for, which is only of use if it still has no charter. */
     String advance() throws IOException {
-        List<AgentCard> members = node.cards().alive().filter(card -> !card.ledger().isEmpty()).toList();
+        List<AgentCard> members =
+                node.cards().alive().filter(card -> !card.ledger().isEmpty()).toList();
         if (!members.isEmpty()) {
-            LedgerPeer peer = members.get(ThreadLocalRandom.current().nextInt(members.size())).peer();
+            LedgerPeer peer = members.get(ThreadLocalRandom.current().nextInt(members.size()))
+                    .peer();
             return hear(peer, node.ask(peer, 0, new PeerRequest.ShowCharter()));
         }
         if (layout.founders().isEmpty()) {
             return "no agent of the swarm has a ledger, and this one knows no founders";
         }
-        List<AgentCard> founders = node.cards().alive().filter(card -> layout.founders().contains(card.peer().name())).toList();
+        List<AgentCard> founders = node.cards()
+                .alive()
+                .filter(card -> layout.founders().contains(card.peer().name()))
+                .toList();
         List<String> missing = new ArrayList<>(layout.founders());
         founders.forEach(card -> missing.remove(card.peer().name()));
         if (!missing.isEmpty()) {
@@ -51,13 +56,18 @@ final class LedgerFounding {
     private String found(List<AgentCard> founders) throws IOException {
         PeerRequest.Pledge request = new PeerRequest.Pledge(node.self().id(), layout);
         for (AgentCard founder : founders) {
-            PeerReply reply = founder.peer().equals(node.self()) ? pledge(request) : node.ask(founder.peer(), 0, request);
+            PeerReply reply =
+                    founder.peer().equals(node.self()) ? pledge(request) : node.ask(founder.peer(), 0, request);
             if (!(reply instanceof PeerReply.Done)) {
                 return hear(founder.peer(), reply);
             }
         }
-        node.file().adopt(new Charter(MemberFile.randomId(), layout.replicas(), layout.shardBytesMax(),
-                ShardPlacement.plan(founders, layout.shards(), layout.replicas())));
+        node.file()
+                .adopt(new Charter(
+                        MemberFile.randomId(),
+                        layout.replicas(),
+                        layout.shardBytesMax(),
+                        ShardPlacement.plan(founders, layout.shards(), layout.replicas())));
         return "";
     }
 
@@ -77,10 +87,14 @@ final class LedgerFounding {
         }
         return node.file().pledge(request.founder())
                 ? new PeerReply.Done()
-                : new PeerReply.Declined("it is pledged to an earlier founding; if that never ended, empty the founders' directories");
+                : new PeerReply.Declined(
+                        "it is pledged to an earlier founding; if that never ended, empty the founders' directories");
     }
 
     PeerReply showCharter() {
-        return node.file().charter().<PeerReply>map(PeerReply.Chartered::new).orElse(new PeerReply.Declined("it has no ledger"));
+        return node.file()
+                .charter()
+                .<PeerReply>map(PeerReply.Chartered::new)
+                .orElse(new PeerReply.Declined("it has no ledger"));
     }
 }

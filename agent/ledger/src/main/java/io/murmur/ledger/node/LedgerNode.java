@@ -34,10 +34,12 @@ public final class LedgerNode implements AutoCloseable {
     private volatile String awaited = "this agent has just started";
     private boolean closed;
 
-    private LedgerNode(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines, MemberFile file) throws IOException {
+    private LedgerNode(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines, MemberFile file)
+            throws IOException {
         GrpcTlsConfig tls = SwarmTls.of(swarm::secrets);
         CardTable cards = new CardTable(swarm, settings.pacing().replaceAfter());
-        node = new NodeContext(settings, machines, file, cards, new PeerLinks(tls), new TroubleBoard(swarm::observe), swarm::observe);
+        node = new NodeContext(
+                settings, machines, file, cards, new PeerLinks(tls), new TroubleBoard(swarm::observe), swarm::observe);
         founding = new LedgerFounding(node);
         desk = new PeerDesk(node, founding);
         host = new RaftHost(settings, file.self(), tls, PeerLinks.service(desk::answer));
@@ -50,11 +52,13 @@ public final class LedgerNode implements AutoCloseable {
      * @throws IOException with one line for the operator, if the directory or the address cannot be used
      * @throws IllegalArgumentException if a state machine has no proper name of its own
      */
-    public static LedgerNode start(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines) throws IOException {
+    public static LedgerNode start(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines)
+            throws IOException {
         Set<String> names = new HashSet<>();
         for (LedgerMachine machine : machines) {
             if (!machine.name().matches("[\\w.-]{1,64}") || !names.add(machine.name())) {
-                throw new IllegalArgumentException("a state machine needs a name of its own, of letters, digits and ._-: " + machine.name());
+                throw new IllegalArgumentException(
+                        "a state machine needs a name of its own, of letters, digits and ._-: " + machine.name());
             }
         }
         MemberFile file = new MemberFile(settings);
@@ -76,7 +80,12 @@ public final class LedgerNode implements AutoCloseable {
         host.listen();
         node.cards().refresh(node.ownCard());
         node.file().charter().ifPresent(this::join);
-        chores.repeat("reading the swarm", -1, LedgerTrouble.Cause.DEGRADED, 100, () -> node.cards().refresh(node.ownCard()));
+        chores.repeat(
+                "reading the swarm",
+                -1,
+                LedgerTrouble.Cause.DEGRADED,
+                100,
+                () -> node.cards().refresh(node.ownCard()));
         chores.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep);
         if (joined == null) {
             chores.repeat("joining the ledger", -1, LedgerTrouble.Cause.STORAGE, 200, this::seek);
@@ -102,7 +111,12 @@ public final class LedgerNode implements AutoCloseable {
     }
 
     public Ledger ledger() {
-        return new RoutedLedger(node.settings().name(), this::lanes, this::status, node.settings().pacing().deadline(), "");
+        return new RoutedLedger(
+                node.settings().name(),
+                this::lanes,
+                this::status,
+                node.settings().pacing().deadline(),
+                "");
     }
 
     private ShardLanes lanes() {

@@ -9,6 +9,7 @@ import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardSeat;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.ratis.util.FileUtils;
-import java.nio.channels.OverlappingFileLockException;
 
 /** What an agent has promised, in the file {@code member}. Each change is on the disk before it is seen. */
 final class MemberFile implements AutoCloseable {
@@ -78,8 +78,10 @@ final class MemberFile implements AutoCloseable {
         }
         promises = found;
         require(settings.durable(), "holds a durable ledger, and this agent is told to keep none");
-        require(self().name().equals(settings.name()) && self().address().equals(settings.advertised()),
-                "belongs to " + self().name() + " at " + self().address() + ", not to " + settings.name() + " at " + settings.advertised());
+        require(
+                self().name().equals(settings.name()) && self().address().equals(settings.advertised()),
+                "belongs to " + self().name() + " at " + self().address() + ", not to " + settings.name() + " at "
+                        + settings.advertised());
         for (ShardSeat seat : seats()) {
             require(Files.isDirectory(folder(seat.shard())), "has lost shard " + seat.shard());
         }
@@ -87,7 +89,8 @@ final class MemberFile implements AutoCloseable {
 
     private void require(boolean condition, String otherwise) throws IOException {
         if (!condition) {
-            throw new IOException(directory + " " + otherwise + "; with an empty directory the agent joins as a new member");
+            throw new IOException(
+                    directory + " " + otherwise + "; with an empty directory the agent joins as a new member");
         }
     }
 
@@ -145,7 +148,8 @@ final class MemberFile implements AutoCloseable {
     }
 
     private void replace(int shard, Stream<ShardSeat> with) throws IOException {
-        List<ShardSeat> seats = Stream.concat(seats().stream().filter(seat -> seat.shard() != shard), with).toList();
+        List<ShardSeat> seats = Stream.concat(seats().stream().filter(seat -> seat.shard() != shard), with)
+                .toList();
         save(new Promises(self(), promises.durable, promises.pledged, promises.charter, seats));
     }
 

@@ -14,15 +14,25 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** What all parts of one agent's ledger share. */
-record NodeContext(LedgerSettings settings, List<LedgerMachine> machines, MemberFile file, CardTable cards, PeerLinks links,
-        TroubleBoard troubles, Consumer<LedgerEvent> events) {
+record NodeContext(
+        LedgerSettings settings,
+        List<LedgerMachine> machines,
+        MemberFile file,
+        CardTable cards,
+        PeerLinks links,
+        TroubleBoard troubles,
+        Consumer<LedgerEvent> events) {
 
     LedgerPeer self() {
         return file.self();
     }
 
     AgentCard ownCard() {
-        return new AgentCard(self(), settings.zone(), file.ledger(), file.seats().stream().map(ShardSeat::shard).toList(),
+        return new AgentCard(
+                self(),
+                settings.zone(),
+                file.ledger(),
+                file.seats().stream().map(ShardSeat::shard).toList(),
                 machines.stream().map(LedgerMachine::name).toList());
     }
 

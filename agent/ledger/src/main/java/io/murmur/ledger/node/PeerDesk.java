@@ -50,42 +50,52 @@ final class PeerDesk {
         };
     }
 
-    
-
     private static PeerReply prove(ShardReplica replica, String key, long position) {
         LedgerProof proof = replica.readTree(position, tree -> tree.prove(key));
-        return proof.root().position() < position ? new PeerReply.Declined("it is behind") : new PeerReply.Proven(proof);
+        return proof.root().position() < position
+                ? new PeerReply.Declined("it is behind")
+                : new PeerReply.Proven(proof);
     }
 
-    private CompletableFuture<PeerReply> atSlot(PeerRequest request, Function<ReplicaSlot, CompletableFuture<PeerReply>> action) {
-        boolean known = request.ledger().equals(node.file().ledger()) && request.shard() >= 0 && request.shard() < slots.size();
-        return known ? action.apply(slots.get(request.shard())) : decline(node.self().name() + " has not joined this ledger");
+    private CompletableFuture<PeerReply> atSlot(
+            PeerRequest request, Function<ReplicaSlot, CompletableFuture<PeerReply>> action) {
+        boolean known =
+                request.ledger().equals(node.file().ledger()) && request.shard() >= 0 && request.shard() < slots.size();
+        return known
+                ? action.apply(slots.get(request.shard()))
+                : decline(node.self().name() + " has not joined this ledger");
     }
 
-    private CompletableFuture<PeerReply> atLeader(PeerRequest request, Function<ShardReplica, CompletableFuture<PeerReply>> action) {
+    private CompletableFuture<PeerReply> atLeader(
+            PeerRequest request, Function<ShardReplica, CompletableFuture<PeerReply>> action) {
         return atSlot(request, slot -> slot.leading().map(action).orElseGet(() -> redirect(slot)));
     }
 
     private static CompletableFuture<PeerReply> redirect(ReplicaSlot slot) {
-        Optional<LedgerPeer> leader = slot.replica().flatMap(replica -> replica.group().leader());
-        return leader.isEmpty() ? decline("it has no leader") : CompletableFuture.completedFuture(new PeerReply.Elsewhere(leader.get()));
+        Optional<LedgerPeer> leader =
+                slot.replica().flatMap(replica -> replica.group().leader());
+        return leader.isEmpty()
+                ? decline("it has no leader")
+                : CompletableFuture.completedFuture(new PeerReply.Elsewhere(leader.get()));
     }
 
     private CompletableFuture<PeerReply> aside(Callable<PeerReply> work) {
         if (!room.tryAcquire()) {
             return decline("too many requests wait at " + node.self().name());
         }
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return work.call();
-            } catch (LedgerException e) {
-                return new PeerReply.Rejected(e.reason(), e.getMessage());
-            } catch (Exception e) {
-                return new PeerReply.Declined(RaftHost.describe(e));
-            } finally {
-                room.release();
-            }
-        }, Thread::startVirtualThread);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return work.call();
+                    } catch (LedgerException e) {
+                        return new PeerReply.Rejected(e.reason(), e.getMessage());
+                    } catch (Exception e) {
+                        return new PeerReply.Declined(RaftHost.describe(e));
+                    } finally {
+                        room.release();
+                    }
+                },
+                Thread::startVirtualThread);
     }
 
     private static CompletableFuture<PeerReply> decline(String why) {

@@ -65,17 +65,33 @@ final class ReplicaSlot {
             try {
                 keepRunning(seat.get());
             } catch (IOException e) {
-                node.troubles().raise(SOURCE, shard, LedgerTrouble.Cause.STORAGE, "the replica is stopped: " + RaftHost.describe(e));
+                node.troubles()
+                        .raise(
+                                SOURCE,
+                                shard,
+                                LedgerTrouble.Cause.STORAGE,
+                                "the replica is stopped: " + RaftHost.describe(e));
                 stop();
             }
         }
         ShardReplica running = replica;
-        if (running == null || running.group().leader().isPresent() || running.group().part() == LedgerStatus.Part.JOINING) {
+        if (running == null
+                || running.group().leader().isPresent()
+                || running.group().part() == LedgerStatus.Part.JOINING) {
             ledNanos = System.nanoTime();
         }
-        node.troubles().set(isLeaderless(), shard, LedgerTrouble.Cause.NO_LEADER, "no leader: a majority of its members is out of reach");
-        node.troubles().set(running != null && running.read(ShardState::bytes) > charter.shardBytesMax() / 10 * 9,
-                shard, LedgerTrouble.Cause.NEARLY_FULL, "it holds more than nine tenths of what it may");
+        node.troubles()
+                .set(
+                        isLeaderless(),
+                        shard,
+                        LedgerTrouble.Cause.NO_LEADER,
+                        "no leader: a majority of its members is out of reach");
+        node.troubles()
+                .set(
+                        running != null && running.read(ShardState::bytes) > charter.shardBytesMax() / 10 * 9,
+                        shard,
+                        LedgerTrouble.Cause.NEARLY_FULL,
+                        "it holds more than nine tenths of what it may");
     }
 
     private void keepRunning(ShardSeat seat) throws IOException {
@@ -98,7 +114,7 @@ final class ReplicaSlot {
 
     /** Takes a seat that a leader offers. */
     synchronized PeerReply invite(PeerRequest.Invite invite) throws IOException {
-        
+
         requireRoom(START_BYTES);
         // An invited agent is no member, so what an earlier replica has left is of no use. It may even be damaged.
         if (!(dismiss(new PeerRequest.Dismiss(invite.index())) instanceof PeerReply.Done)) {
@@ -113,8 +129,11 @@ final class ReplicaSlot {
     /** Deletes the replica, unless this agent was invited after the leader found it to be no member. */
     synchronized PeerReply dismiss(PeerRequest.Dismiss dismiss) throws IOException {
         Optional<ShardSeat> seat = node.file().seat(shard);
-        if (closed || seat.filter(taken -> taken.index() >= dismiss.index()).isPresent()
-                || replica().filter(running -> running.group().membersIndex() > dismiss.index()).isPresent()) {
+        if (closed
+                || seat.filter(taken -> taken.index() >= dismiss.index()).isPresent()
+                || replica()
+                        .filter(running -> running.group().membersIndex() > dismiss.index())
+                        .isPresent()) {
             return new PeerReply.Declined("the request is outdated");
         }
         if (seat.isPresent()) {
@@ -143,7 +162,8 @@ final class ReplicaSlot {
         closed = true;
         try {
             Optional<ShardGroup> group = leading().map(ShardReplica::group);
-            var successor = group.flatMap(led -> led.silences().entrySet().stream().min(Map.Entry.comparingByValue()));
+            var successor =
+                    group.flatMap(led -> led.silences().entrySet().stream().min(Map.Entry.comparingByValue()));
             if (successor.isPresent() && successor.get().getValue().compareTo(node.electionTimeouts(1)) < 0) {
                 group.orElseThrow().handOver(successor.get().getKey());
             }

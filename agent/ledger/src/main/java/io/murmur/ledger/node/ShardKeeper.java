@@ -50,7 +50,9 @@ final class ShardKeeper {
                 }
             }
             long now = replica.read(ShardState::nowMillis);
-            open.stream().filter(each -> now - each.sinceMillis() > ABANDONED_MILLIS).forEach(this::resolve);
+            open.stream()
+                    .filter(each -> now - each.sinceMillis() > ABANDONED_MILLIS)
+                    .forEach(this::resolve);
         });
     }
 

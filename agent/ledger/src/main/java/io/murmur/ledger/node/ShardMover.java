@@ -30,13 +30,13 @@ import java.util.stream.Collectors;
 final class ShardMover {
     private static final int FAILURES_MAX = 3;
 
-private final NodeContext node;
+    private final NodeContext node;
     private final Charter charter;
     private final ReplicaSlot slot;
     private final Duration replaceAfter;
     private final long sender = new SecureRandom().nextLong();
     private long sequence;
-private int failures;
+    private int failures;
 
     /** The agents that failed as members or newcomers, and when. The plan leaves them out for a while. */
     private final Map<LedgerPeer, Long> shunned = new HashMap<>();
@@ -50,11 +50,17 @@ private int failures;
 
     void tend() throws IOException {
         Optional<ShardReplica> leading = slot.leading();
-        Map<LedgerPeer, Duration> silences = leading.map(replica -> replica.group().silences()).orElse(Map.of());
+        Map<LedgerPeer, Duration> silences =
+                leading.map(replica -> replica.group().silences()).orElse(Map.of());
         Set<LedgerPeer> silent = longerThan(silences, node.electionTimeouts(2));
         Set<LedgerPeer> missed = longerThan(silences, node.electionTimeouts(5));
-        node.troubles().set(!missed.isEmpty(), slot.shard(), LedgerTrouble.Cause.DEGRADED,
-                "no answer from " + missed.stream().map(LedgerPeer::name).sorted().collect(Collectors.joining(", ")));
+        node.troubles()
+                .set(
+                        !missed.isEmpty(),
+                        slot.shard(),
+                        LedgerTrouble.Cause.DEGRADED,
+                        "no answer from "
+                                + missed.stream().map(LedgerPeer::name).sorted().collect(Collectors.joining(", ")));
         shunned.values().removeIf(since -> System.nanoTime() - since > replaceAfter.toNanos());
         if (leading.isEmpty() || !leading.get().group().isSettled()) {
             return;
@@ -70,10 +76,11 @@ private int failures;
         if (swap.isEmpty()) {
             dismissOthers(replica, members);
         } else if (swap.get().out().equals(node.self()) && members.size() > 1) {
-            replica.group().handOver(members.stream()
-                    .filter(member -> !member.equals(node.self()))
-                    .max(Comparator.comparing(planned::contains))
-                    .orElseThrow());
+            replica.group()
+                    .handOver(members.stream()
+                            .filter(member -> !member.equals(node.self()))
+                            .max(Comparator.comparing(planned::contains))
+                            .orElseThrow());
         } else {
             move(replica, members, swap.get());
         }
@@ -87,8 +94,9 @@ private int failures;
         Map<String, AgentCard> fit = new TreeMap<>();
         for (CardTable.Seen seen : node.cards().all()) {
             LedgerPeer peer = seen.card().peer();
-            if (members.contains(peer) || (seen.card().ledger().equals(charter.ledger())
-                    && (seen.alive() || seen.age().compareTo(replaceAfter) < 0))) {
+            if (members.contains(peer)
+                    || (seen.card().ledger().equals(charter.ledger())
+                            && (seen.alive() || seen.age().compareTo(replaceAfter) < 0))) {
                 fit.put(peer.name(), seen.card());
             }
         }
@@ -100,7 +108,8 @@ private int failures;
             }
         }
         fit.values().removeIf(card -> shunned.containsKey(card.peer()));
-        return ShardPlacement.plan(fit.values(), charter.shards(), charter.replicas()).get(slot.shard());
+        return ShardPlacement.plan(fit.values(), charter.shards(), charter.replicas())
+                .get(slot.shard());
     }
 
     private void move(ShardReplica replica, List<LedgerPeer> members, ShardPlacement.Swap swap) throws IOException {
@@ -110,28 +119,37 @@ private int failures;
             return;
         }
         try {
-            PeerRequest.Body invite = new PeerRequest.Invite(now.get().term(), now.get().index());
+            PeerRequest.Body invite =
+                    new PeerRequest.Invite(now.get().term(), now.get().index());
             if (node.ask(swap.in(), slot.shard(), invite) instanceof PeerReply.Declined(String why)) {
                 throw new IOException(why);
             }
             if (replica.group().term() == now.get().term()) {
                 replica.group().swap(members, swap);
-                node.events().accept(new LedgerEvent.Moved(slot.shard(), swap.out().name(), swap.in().name(), System.nanoTime() - began));
+                node.events()
+                        .accept(new LedgerEvent.Moved(
+                                slot.shard(), swap.out().name(), swap.in().name(), System.nanoTime() - began));
             }
         } catch (IOException e) {
             if (++failures >= FAILURES_MAX) {
                 failures = 0;
                 shunned.put(swap.in(), System.nanoTime());
             }
-            throw new IOException(swap.in().name() + " cannot take over from " + swap.out().name() + ": " + RaftHost.describe(e));
+            throw new IOException(
+                    swap.in().name() + " cannot take over from " + swap.out().name() + ": " + RaftHost.describe(e));
         }
         failures = 0;
     }
 
     private void dismissOthers(ShardReplica replica, List<LedgerPeer> members) {
         for (LedgerPeer holder : node.cards().holders(charter.ledger(), slot.shard())) {
-            if (!members.contains(holder) && node.cards().named(holder.name()).filter(CardTable.Seen::alive).isPresent()) {
-                confirm(replica, members).ifPresent(now -> node.ask(holder, slot.shard(), new PeerRequest.Dismiss(now.index())));
+            if (!members.contains(holder)
+                    && node.cards()
+                            .named(holder.name())
+                            .filter(CardTable.Seen::alive)
+                            .isPresent()) {
+                confirm(replica, members)
+                        .ifPresent(now -> node.ask(holder, slot.shard(), new PeerRequest.Dismiss(now.index())));
             }
         }
     }
@@ -145,11 +163,15 @@ private int failures;
                 .handle((reply, _) -> reply instanceof PeerReply.Answered)
                 .join();
         long index = group.commitIndex();
-        boolean same = group.members().equals(members) && group.isSettled() && group.isLedHere() && group.term() == term;
+        boolean same =
+                group.members().equals(members) && group.isSettled() && group.isLedHere() && group.term() == term;
         return committed && same ? Optional.of(new ShardSeat(slot.shard(), term, index)) : Optional.empty();
     }
 
     private static Set<LedgerPeer> longerThan(Map<LedgerPeer, Duration> silences, Duration limit) {
-        return silences.entrySet().stream().filter(each -> each.getValue().compareTo(limit) > 0).map(Map.Entry::getKey).collect(Collectors.toSet());
+        return silences.entrySet().stream()
+                .filter(each -> each.getValue().compareTo(limit) > 0)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 }

@@ -18,7 +18,8 @@ final class TroubleBoard {
     }
 
     void raise(String source, int shard, LedgerTrouble.Cause cause, String message) {
-        LedgerTrouble trouble = new LedgerTrouble(cause, shard, shard < 0 ? message : "shard " + shard + ": " + message);
+        LedgerTrouble trouble =
+                new LedgerTrouble(cause, shard, shard < 0 ? message : "shard " + shard + ": " + message);
         if (present.put(source + shard, trouble) == null) {
             events.accept(new LedgerEvent.Troubled(trouble));
         }

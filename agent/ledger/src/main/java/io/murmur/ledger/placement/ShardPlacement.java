@@ -37,7 +37,8 @@ public final class ShardPlacement {
             Comparator<AgentCard> bestFirst = Comparator.<AgentCard>comparingInt(
                             agent -> agent.zone().isEmpty() ? 0 : Collections.frequency(zones, agent.zone()))
                     .thenComparingInt(agent -> Math.max(share - 1, loads.getOrDefault(agent.peer(), 0)))
-                    .thenComparingLong(agent -> ~Sharding.hash(salt + agent.peer().name()));
+                    .thenComparingLong(
+                            agent -> ~Sharding.hash(salt + agent.peer().name()));
             while (members.size() < replicas && !free.isEmpty()) {
                 AgentCard best = Collections.min(free, bestFirst);
                 free.remove(best);
@@ -58,7 +59,8 @@ public final class ShardPlacement {
         if (2 * silent.size() >= members.size()) {
             return Optional.empty();
         }
-        Optional<LedgerPeer> in = planned.stream().filter(peer -> !members.contains(peer)).findFirst();
+        Optional<LedgerPeer> in =
+                planned.stream().filter(peer -> !members.contains(peer)).findFirst();
         return members.stream()
                 .filter(member -> !planned.contains(member) && (silent.isEmpty() || silent.contains(member)))
                 .findFirst()

@@ -84,7 +84,11 @@ final class BatchProposer {
         long call = calls.incrementAndGet();
         long term = division.getInfo().getCurrentTerm();
         long began = System.nanoTime();
-        LogBatch batch = new LogBatch(firstId + call, term, began / 1_000_000, taken.stream().map(Offered::parcel).toList());
+        LogBatch batch = new LogBatch(
+                firstId + call,
+                term,
+                began / 1_000_000,
+                taken.stream().map(Offered::parcel).toList());
         byte[] bytes = LogBatch.FORMAT.encode(batch);
         CompletableFuture<ShardMachine.Outcome> outcome = machine.expect(batch.id());
         var _ = outcome.whenComplete((applied, failure) -> {
@@ -97,7 +101,13 @@ final class BatchProposer {
             int commands = answer(taken, applied.answers());
             proposeNext();
             events.accept(new LedgerEvent.Committed(
-                    machine.seat().shard(), applied.term(), applied.index(), commands, bytes.length, nanos, batch.traces()));
+                    machine.seat().shard(),
+                    applied.term(),
+                    applied.index(),
+                    commands,
+                    bytes.length,
+                    nanos,
+                    batch.traces()));
         });
         // Ratis replies after it has applied the entry. So an outcome that is still open then will not come.
         var _ = append(call, bytes).whenComplete((_, _) -> {
@@ -118,14 +128,15 @@ final class BatchProposer {
 
     private CompletableFuture<RaftClientReply> append(long call, byte[] entry) {
         try {
-            return division.getRaftServer().submitClientRequestAsync(RaftClientRequest.newBuilder()
-                    .setClientId(client)
-                    .setServerId(division.getId())
-                    .setGroupId(division.getMemberId().getGroupId())
-                    .setCallId(call)
-                    .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
-                    .setType(RaftClientRequest.writeRequestType())
-                    .build());
+            return division.getRaftServer()
+                    .submitClientRequestAsync(RaftClientRequest.newBuilder()
+                            .setClientId(client)
+                            .setServerId(division.getId())
+                            .setGroupId(division.getMemberId().getGroupId())
+                            .setCallId(call)
+                            .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(entry)))
+                            .setType(RaftClientRequest.writeRequestType())
+                            .build());
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
-import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.util.FileUtils;
 
 /** Clears away what a crash leaves in the folder of a replica, where Ratis would refuse to start or waste the disk. */
 final class CrashRepair {

@@ -1,24 +1,24 @@
 package io.murmur.ledger.raft;
 
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import io.murmur.ledger.link.PeerLinks;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 
 /**
  * Keeps from Ratis the messages that it must not answer.
@@ -38,7 +38,8 @@ final class RaftGate implements ServerInterceptor {
     }
 
     @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String service = call.getMethodDescriptor().getServiceName();
         if (PeerLinks.SERVICE.equals(service)) {
             return next.startCall(call, headers);
@@ -78,7 +79,10 @@ final class RaftGate implements ServerInterceptor {
             @Override
             @SuppressWarnings("unchecked") // the copy has the class of the original
             public void sendMessage(A reply) {
-                super.sendMessage(reply instanceof RequestVoteReplyProto vote ? (A) vote.toBuilder().clearLastEntry().build() : reply);
+                super.sendMessage(
+                        reply instanceof RequestVoteReplyProto vote
+                                ? (A) vote.toBuilder().clearLastEntry().build()
+                                : reply);
             }
         };
     }
@@ -89,10 +93,13 @@ final class RaftGate implements ServerInterceptor {
                 reaches(append.getServerRequest(), machine -> machine.seat().mayFollow(append.getLeaderTerm()));
             // Ratis would miss a snapshot that arrives while it loads another.
             case InstallSnapshotRequestProto install ->
-                reaches(install.getServerRequest(), machine -> machine.seat().mayFollow(install.getLeaderTerm()) && !machine.isLoading());
+                reaches(
+                        install.getServerRequest(),
+                        machine -> machine.seat().mayFollow(install.getLeaderTerm()) && !machine.isLoading());
             case RequestVoteRequestProto vote -> {
                 var last = vote.getCandidateLastEntry();
-                yield reaches(vote.getServerRequest(), machine -> machine.seat().mayVoteFor(last.getTerm(), last.getIndex()));
+                yield reaches(
+                        vote.getServerRequest(), machine -> machine.seat().mayVoteFor(last.getTerm(), last.getIndex()));
             }
             case StartLeaderElectionRequestProto start -> reaches(start.getServerRequest(), _ -> true);
             default -> false;
@@ -101,7 +108,11 @@ final class RaftGate implements ServerInterceptor {
 
     /** After a failed write, Ratis would acknowledge entries that only its cache holds. */
     private boolean reaches(RaftRpcRequestProto header, Predicate<ShardMachine> condition) {
-        ShardMachine machine = machines.get(RaftGroupId.valueOf(header.getRaftGroupId().getId()));
-        return header.getReplyId().equals(self) && machine != null && machine.failure().isEmpty() && condition.test(machine);
+        ShardMachine machine =
+                machines.get(RaftGroupId.valueOf(header.getRaftGroupId().getId()));
+        return header.getReplyId().equals(self)
+                && machine != null
+                && machine.failure().isEmpty()
+                && condition.test(machine);
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.ledger.raft;
 
-import java.nio.file.FileSystemException;
+import static java.util.Objects.requireNonNull;
+
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.LedgerSettings;
@@ -8,6 +9,7 @@ import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.state.ShardState;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -31,7 +33,6 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.util.ExitUtils;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** The Raft server of an agent: one port for all its replicas, which start and stop one by one. */
 public final class RaftHost implements AutoCloseable {
@@ -43,7 +44,9 @@ public final class RaftHost implements AutoCloseable {
     private final LedgerSettings settings;
     private final RaftServer server;
 
-    public RaftHost(LedgerSettings settings, LedgerPeer self, @Nullable GrpcTlsConfig tls, ServerServiceDefinition service) throws IOException {
+    public RaftHost(
+            LedgerSettings settings, LedgerPeer self, @Nullable GrpcTlsConfig tls, ServerServiceDefinition service)
+            throws IOException {
         this.settings = settings;
         RaftPeerId id = RaftPeerId.valueOf(self.id());
         Parameters parameters = new Parameters();
@@ -51,19 +54,22 @@ public final class RaftHost implements AutoCloseable {
             GrpcConfigKeys.TLS.setConf(parameters, tls);
         }
         RaftGate gate = new RaftGate(id, machines);
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> builder.addService(service)
-                .intercept(gate)
-                .keepAliveTime(30, TimeUnit.SECONDS));
+        GrpcConfigKeys.Server.setServicesCustomizer(
+                parameters,
+                (builder, _) -> builder.addService(service).intercept(gate).keepAliveTime(30, TimeUnit.SECONDS));
         RaftProperties properties = RaftTuning.of(settings);
         // A new server opens all groups that it finds, and fails if one does. So it is shown their folder afterwards.
-        RaftServerConfigKeys.setStorageDir(properties, List.of(settings.directory().resolve("none").toFile()));
+        RaftServerConfigKeys.setStorageDir(
+                properties, List.of(settings.directory().resolve("none").toFile()));
         server = RaftServer.newBuilder()
                 .setServerId(id)
                 .setProperties(properties)
                 .setParameters(parameters)
                 .setStateMachineRegistry(group -> requireNonNull(machines.get(group)))
                 .build();
-        RaftServerConfigKeys.setStorageDir(server.getProperties(), List.of(settings.directory().resolve(SHARDS).toFile()));
+        RaftServerConfigKeys.setStorageDir(
+                server.getProperties(),
+                List.of(settings.directory().resolve(SHARDS).toFile()));
     }
 
     public void listen() throws IOException {
@@ -74,23 +80,28 @@ public final class RaftHost implements AutoCloseable {
         try {
             server.start();
         } catch (IOException | RuntimeException e) {
-            throw new IOException("the ledger cannot listen on " + settings.bind().getHostString() + ":"
-                    + settings.bind().getPort() + ": " + describe(e), e);
+            throw new IOException(
+                    "the ledger cannot listen on " + settings.bind().getHostString() + ":"
+                            + settings.bind().getPort() + ": " + describe(e),
+                    e);
         }
     }
 
     /** Starts a replica from what its folder holds. */
-    public ShardReplica open(Charter charter, ShardSeat seat, List<LedgerMachine> own, Consumer<LedgerEvent> events) throws IOException {
+    public ShardReplica open(Charter charter, ShardSeat seat, List<LedgerMachine> own, Consumer<LedgerEvent> events)
+            throws IOException {
         RaftGroupId id = groupId(charter, seat.shard());
         Path folder = folder(settings.directory(), charter, seat.shard());
         CrashRepair.repair(folder);
-        ShardMachine machine = new ShardMachine(seat, folder, pieces -> new ShardState(own, charter.shardBytesMax(), pieces), events);
+        ShardMachine machine =
+                new ShardMachine(seat, folder, pieces -> new ShardState(own, charter.shardBytesMax(), pieces), events);
         machines.put(id, machine);
         // The first members only count until the log names any.
         List<LedgerPeer> first = seat.term() == 0 ? charter.members().get(seat.shard()) : List.of();
         RaftGroup group = RaftGroup.valueOf(id, ShardGroup.toRatis(first));
         try {
-            require(server.groupManagement(GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false)));
+            require(server.groupManagement(
+                    GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false)));
             return new ShardReplica(server.getDivision(id), machine, charter, events);
         } catch (IOException | RuntimeException e) {
             machines.remove(id);
@@ -103,7 +114,8 @@ public final class RaftHost implements AutoCloseable {
     public void stop(Charter charter, int shard) throws IOException {
         RaftGroupId id = groupId(charter, shard);
         if (machines.remove(id) != null) {
-            require(server.groupManagement(GroupManagementRequest.newRemove(ClientId.randomId(), server.getId(), 0, id, false, false)));
+            require(server.groupManagement(
+                    GroupManagementRequest.newRemove(ClientId.randomId(), server.getId(), 0, id, false, false)));
         }
     }
 
@@ -118,7 +130,9 @@ public final class RaftHost implements AutoCloseable {
     }
 
     public static Path folder(Path directory, Charter charter, int shard) {
-        return directory.resolve(SHARDS).resolve(groupId(charter, shard).getUuid().toString());
+        return directory
+                .resolve(SHARDS)
+                .resolve(groupId(charter, shard).getUuid().toString());
     }
 
     /** Returns the first cause of a failure, in one line. */
@@ -128,7 +142,9 @@ public final class RaftHost implements AutoCloseable {
         if (cause != null) {
             return describe(cause);
         }
-        return message == null || failure instanceof FileSystemException ? failure.toString() : message.replace('\n', ' ');
+        return message == null || failure instanceof FileSystemException
+                ? failure.toString()
+                : message.replace('\n', ' ');
     }
 
     static void require(RaftClientReply reply) throws IOException {

@@ -83,8 +83,11 @@ public final class ShardGroup {
     /** Returns for how long each follower has not answered. Only a leader has followers. */
     public Map<LedgerPeer, Duration> silences() {
         Map<LedgerPeer, Duration> silences = new LinkedHashMap<>();
-        for (ServerRpcProto follower : division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
-            silences.put(fromRatis(ProtoUtils.toRaftPeer(follower.getId())), Duration.ofMillis(follower.getLastRpcElapsedTimeMs()));
+        for (ServerRpcProto follower :
+                division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
+            silences.put(
+                    fromRatis(ProtoUtils.toRaftPeer(follower.getId())),
+                    Duration.ofMillis(follower.getLastRpcElapsedTimeMs()));
         }
         return silences;
     }
@@ -98,18 +101,34 @@ public final class ShardGroup {
                 .setServersInCurrentConf(toRatis(members))
                 .setServersInNewConf(toRatis(next))
                 .build();
-        RaftHost.require(division.getRaftServer().setConfiguration(
-                new SetConfigurationRequest(ClientId.randomId(), division.getId(), division.getMemberId().getGroupId(), 0, change)));
+        RaftHost.require(division.getRaftServer()
+                .setConfiguration(new SetConfigurationRequest(
+                        ClientId.randomId(),
+                        division.getId(),
+                        division.getMemberId().getGroupId(),
+                        0,
+                        change)));
     }
 
     /** Hands the leadership to a follower, without waiting for an election timeout. */
     public void handOver(LedgerPeer successor) throws IOException {
-        RaftHost.require(division.getRaftServer().transferLeadership(new TransferLeadershipRequest(ClientId.randomId(),
-                division.getId(), division.getMemberId().getGroupId(), 0, RaftPeerId.valueOf(successor.id()), 1000)));
+        RaftHost.require(division.getRaftServer()
+                .transferLeadership(new TransferLeadershipRequest(
+                        ClientId.randomId(),
+                        division.getId(),
+                        division.getMemberId().getGroupId(),
+                        0,
+                        RaftPeerId.valueOf(successor.id()),
+                        1000)));
     }
 
     static List<RaftPeer> toRatis(List<LedgerPeer> peers) {
-        return peers.stream().map(peer -> RaftPeer.newBuilder().setId(peer.id()).setAddress(peer.address()).build()).toList();
+        return peers.stream()
+                .map(peer -> RaftPeer.newBuilder()
+                        .setId(peer.id())
+                        .setAddress(peer.address())
+                        .build())
+                .toList();
     }
 
     private static LedgerPeer fromRatis(RaftPeer peer) {

@@ -52,10 +52,14 @@ final class ShardMachine extends BaseStateMachine {
     private ShardState state;
     private long logBytes;
 
-/** Stays true if a batch throws. The state then matches no index, and must not become a snapshot. */
-private boolean midBatch;
+    /** Stays true if a batch throws. The state then matches no index, and must not become a snapshot. */
+    private boolean midBatch;
 
-    ShardMachine(ShardSeat seat, Path folder, Function<List<SnapshotPiece>, ShardState> restore, Consumer<LedgerEvent> events) {
+    ShardMachine(
+            ShardSeat seat,
+            Path folder,
+            Function<List<SnapshotPiece>, ShardState> restore,
+            Consumer<LedgerEvent> events) {
         this.seat = seat;
         this.restore = restore;
         this.events = events;
@@ -89,7 +93,8 @@ private boolean midBatch;
         List<List<ShardAnswer>> answers = advance(batch, entry, bytes.length);
         List<String> traces = batch.traces();
         if (!traces.isEmpty() && entry.getIndex() > replayIndex) {
-            events.accept(new LedgerEvent.Applied(seat.shard(), entry.getTerm(), entry.getIndex(), System.nanoTime() - began, traces));
+            events.accept(new LedgerEvent.Applied(
+                    seat.shard(), entry.getTerm(), entry.getIndex(), System.nanoTime() - began, traces));
         }
         CompletableFuture<Outcome> proposer = awaited.get(batch.id());
         if (proposer != null) {
@@ -136,7 +141,8 @@ private boolean midBatch;
         long covered;
         synchronized (this) {
             at = getLastAppliedTermIndex();
-            boolean due = at.getIndex() - snapshots.index() >= entries || logBytes > Math.max(LOG_BYTES_MIN, snapshots.bytes());
+            boolean due = at.getIndex() - snapshots.index() >= entries
+                    || logBytes > Math.max(LOG_BYTES_MIN, snapshots.bytes());
             if (!due || loading || midBatch) {
                 return false;
             }
@@ -171,7 +177,8 @@ private boolean midBatch;
         long began = System.nanoTime();
         load();
         snapshots.endInstall();
-        events.accept(new LedgerEvent.SnapshotInstalled(seat.shard(), snapshots.index(), snapshots.bytes(), System.nanoTime() - began));
+        events.accept(new LedgerEvent.SnapshotInstalled(
+                seat.shard(), snapshots.index(), snapshots.bytes(), System.nanoTime() - began));
         loading = false;
     }
 
@@ -205,7 +212,8 @@ private boolean midBatch;
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
         if (leader != null) {
-            events.accept(new LedgerEvent.LeaderChanged(seat.shard(), term.getAsLong(), LedgerPeer.nameOf(leader.toString())));
+            events.accept(new LedgerEvent.LeaderChanged(
+                    seat.shard(), term.getAsLong(), LedgerPeer.nameOf(leader.toString())));
         }
     }
 
@@ -224,8 +232,6 @@ private boolean midBatch;
     ShardSeat seat() {
         return seat;
     }
-
-    
 
     boolean isLoading() {
         return loading;

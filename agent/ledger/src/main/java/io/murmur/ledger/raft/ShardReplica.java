@@ -100,13 +100,18 @@ public final class ShardReplica {
         if (division.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING || !machine.draftSnapshot(entries)) {
             return;
         }
-        RaftHost.require(division.getRaftServer().snapshotManagement(SnapshotManagementRequest.newCreate(
-                ClientId.randomId(), division.getId(), division.getMemberId().getGroupId(), 0, 10_000, 1)));
+        RaftHost.require(division.getRaftServer()
+                .snapshotManagement(SnapshotManagementRequest.newCreate(
+                        ClientId.randomId(),
+                        division.getId(),
+                        division.getMemberId().getGroupId(),
+                        0,
+                        10_000,
+                        1)));
         ShardSnapshots snapshots = machine.getStateMachineStorage();
-        events.accept(new LedgerEvent.SnapshotTaken(shard(), snapshots.index(), snapshots.bytes(), System.nanoTime() - began));
+        events.accept(new LedgerEvent.SnapshotTaken(
+                shard(), snapshots.index(), snapshots.bytes(), System.nanoTime() - began));
     }
-
-    
 
     /** Returns why this replica cannot go on, if it cannot. */
     public Optional<String> failure() {
@@ -125,7 +130,18 @@ public final class ShardReplica {
         long applied = Math.max(0, machine.getLastAppliedTermIndex().getIndex());
         long committed = Math.max(applied, group.commitIndex());
         long term = group.term();
-        return read(state -> new LedgerStatus.OfShard(shard(), part, leader, members, term, committed, applied, state.keys(),
-                state.bytes(), machine.getStateMachineStorage().bytes(), state.sessions().size(), state.transactions().size()));
+        return read(state -> new LedgerStatus.OfShard(
+                shard(),
+                part,
+                leader,
+                members,
+                term,
+                committed,
+                applied,
+                state.keys(),
+                state.bytes(),
+                machine.getStateMachineStorage().bytes(),
+                state.sessions().size(),
+                state.transactions().size()));
     }
 }

@@ -39,7 +39,9 @@ final class ShardSnapshots implements StateMachineStorage {
         FramedFiles.force(folder);
         installing = false;
         SingleFileSnapshotInfo newest = FramedFiles.list(published, "snapshot.").stream()
-                .filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(file.toFile().getName()).matches())
+                .filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
+                        .matcher(file.toFile().getName())
+                        .matches())
                 .map(ShardSnapshots::describe)
                 .max(Comparator.comparingLong(SingleFileSnapshotInfo::getIndex))
                 .orElse(null);
@@ -101,7 +103,8 @@ final class ShardSnapshots implements StateMachineStorage {
     }
 
     private static SingleFileSnapshotInfo describe(Path file) {
-        return new SingleFileSnapshotInfo(new FileInfo(file, null), SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile()));
+        return new SingleFileSnapshotInfo(
+                new FileInfo(file, null), SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile()));
     }
 
     @Override

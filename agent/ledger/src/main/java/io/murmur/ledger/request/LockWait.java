@@ -1,5 +1,7 @@
 package io.murmur.ledger.request;
 
+import static java.util.Objects.requireNonNull;
+
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.state.ShardAnswer;
@@ -10,7 +12,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import static java.util.Objects.requireNonNull;
 
 /** One session's wait for a permit. It asks again whenever the lock changes, and each second to keep its place. */
 final class LockWait {
@@ -43,7 +44,8 @@ final class LockWait {
             return;
         }
         boolean stays = !patience.isOver();
-        ShardCommand command = new ShardCommand.Acquire(wish.name(), wish.session(), wish.permits(), wish.value(), stays);
+        ShardCommand command =
+                new ShardCommand.Acquire(wish.name(), wish.session(), wish.permits(), wish.value(), stays);
         var _ = lanes.submit(Sharding.LOCK_SHARD, command, terms.get()).whenComplete((answer, failure) -> {
             if (!(answer instanceof ShardAnswer.Locked(LedgerLock lock, long position))) {
                 result.completeExceptionally(LedgerException.of(requireNonNull(failure)));
@@ -58,14 +60,19 @@ final class LockWait {
 
     private void awaitChange(long position) {
         long nanos = Math.clamp(patience.endNanos() - System.nanoTime(), 0, ASK_NANOS);
-        var _ = lanes.follow(Sharding.LOCK_SHARD, StepRules.lockSubject(wish.name()), position, RequestTerms.within(Duration.ofNanos(nanos)))
+        var _ = lanes.follow(
+                        Sharding.LOCK_SHARD,
+                        StepRules.lockSubject(wish.name()),
+                        position,
+                        RequestTerms.within(Duration.ofNanos(nanos)))
                 .orTimeout(nanos, TimeUnit.NANOSECONDS)
                 .whenComplete((_, _) -> ask());
     }
 
     private void withdraw() {
         if (queued) {
-            var _ = lanes.submit(Sharding.LOCK_SHARD, new ShardCommand.Release(wish.name(), wish.session()), terms.get());
+            var _ = lanes.submit(
+                    Sharding.LOCK_SHARD, new ShardCommand.Release(wish.name(), wish.session()), terms.get());
         }
     }
 }

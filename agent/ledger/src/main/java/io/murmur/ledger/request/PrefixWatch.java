@@ -1,5 +1,7 @@
 package io.murmur.ledger.request;
 
+import static java.util.Objects.requireNonNull;
+
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerWatch;
 import io.murmur.ledger.placement.Charter;
@@ -12,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import static java.util.Objects.requireNonNull;
 
 /** A watch: at most one open question to the leader of each shard. A slow reader therefore costs no memory. */
 final class PrefixWatch implements LedgerWatch {
@@ -31,7 +32,9 @@ final class PrefixWatch implements LedgerWatch {
         this.positions = new ArrayList<>(present);
         if (!cursor.isEmpty()) {
             String[] parts = cursor.split("\\.", -1);
-            StepRules.require(parts.length == present.size() + 1 && cursor.matches(lanes.charter().ledger() + "(\\.\\d{1,18})+"),
+            StepRules.require(
+                    parts.length == present.size() + 1
+                            && cursor.matches(lanes.charter().ledger() + "(\\.\\d{1,18})+"),
                     "this is no cursor of this ledger");
             for (int shard = 0; shard < present.size(); shard++) {
                 positions.set(shard, Long.parseLong(parts[shard + 1]));
@@ -47,16 +50,21 @@ final class PrefixWatch implements LedgerWatch {
     @Override
     public synchronized CompletableFuture<List<Changed>> next() {
         if (closed) {
-            return CompletableFuture.failedFuture(new LedgerException(LedgerException.Reason.INVALID, "the watch is closed"));
+            return CompletableFuture.failedFuture(
+                    new LedgerException(LedgerException.Reason.INVALID, "the watch is closed"));
         }
         for (int shard = 0; shard < positions.size(); shard++) {
-            var _ = asked.computeIfAbsent(shard, each -> lanes.follow(each, prefix, positions.get(each), RequestTerms.within(deadline)));
+            var _ = asked.computeIfAbsent(
+                    shard, each -> lanes.follow(each, prefix, positions.get(each), RequestTerms.within(deadline)));
         }
-        return CompletableFuture.anyOf(asked.values().toArray(CompletableFuture<?>[]::new)).handle((_, _) -> collect());
+        return CompletableFuture.anyOf(asked.values().toArray(CompletableFuture<?>[]::new))
+                .handle((_, _) -> collect());
     }
 
     private synchronized List<Changed> collect() {
-        List<Integer> done = asked.keySet().stream().filter(shard -> requireNonNull(asked.get(shard)).isDone()).toList();
+        List<Integer> done = asked.keySet().stream()
+                .filter(shard -> requireNonNull(asked.get(shard)).isDone())
+                .toList();
         // A failure is told first and alone, so that no position moves past changes that the reader does not get.
         for (int shard : done) {
             if (requireNonNull(asked.get(shard)).isCompletedExceptionally()) {

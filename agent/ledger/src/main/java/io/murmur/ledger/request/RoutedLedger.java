@@ -41,7 +41,8 @@ public final class RoutedLedger implements Ledger {
     private final String trace;
 
     /** Makes the ledger of a named agent. {@code lanes} throws a {@link LedgerException} until there is a ledger. */
-    public RoutedLedger(String name, Supplier<ShardLanes> lanes, Supplier<LedgerStatus> status, Duration deadline, String trace) {
+    public RoutedLedger(
+            String name, Supplier<ShardLanes> lanes, Supplier<LedgerStatus> status, Duration deadline, String trace) {
         this.name = name;
         this.lanes = lanes;
         this.status = status;
@@ -56,7 +57,9 @@ public final class RoutedLedger implements Ledger {
 
     @Override
     public Ledger traced(String traceparent) {
-        return traceparent.length() > StepRules.TRACE_CHARS_MAX ? this : new RoutedLedger(name, lanes, status, deadline, traceparent);
+        return traceparent.length() > StepRules.TRACE_CHARS_MAX
+                ? this
+                : new RoutedLedger(name, lanes, status, deadline, traceparent);
     }
 
     @Override
@@ -81,10 +84,13 @@ public final class RoutedLedger implements Ledger {
         return request(shards -> {
             StepRules.checkPrefix(prefix);
             StepRules.checkPrefix(after);
-            StepRules.require(limit >= 1 && limit <= LedgerLimits.PAGE_KEYS_MAX, "a page has 1 to " + LedgerLimits.PAGE_KEYS_MAX + " keys");
+            StepRules.require(
+                    limit >= 1 && limit <= LedgerLimits.PAGE_KEYS_MAX,
+                    "a page has 1 to " + LedgerLimits.PAGE_KEYS_MAX + " keys");
             RequestTerms terms = terms();
             return shards.each(shard -> shards.mark(shard, terms)
-                            .thenCompose(mark -> shards.submit(shard, new ShardCommand.Scan(prefix, after, limit, mark.nowMillis()), terms))
+                            .thenCompose(mark -> shards.submit(
+                                    shard, new ShardCommand.Scan(prefix, after, limit, mark.nowMillis()), terms))
                             .thenApply(ShardAnswer.Scanned.class::cast))
                     .thenApply(scans -> merge(shards.charter(), scans, limit));
         });
@@ -92,13 +98,17 @@ public final class RoutedLedger implements Ledger {
 
     /** A page ends where the first shard with more keys stopped, since that shard's next key may come before others. */
     private static LedgerPage merge(Charter charter, List<ShardAnswer.Scanned> scans, int limit) {
-        Optional<String> end = scans.stream().filter(ShardAnswer.Scanned::more).map(scan -> scan.values().getLast().key()).min(Comparator.naturalOrder());
+        Optional<String> end = scans.stream()
+                .filter(ShardAnswer.Scanned::more)
+                .map(scan -> scan.values().getLast().key())
+                .min(Comparator.naturalOrder());
         List<LedgerValue> values = scans.stream()
                 .flatMap(scan -> scan.values().stream())
                 .filter(value -> end.isEmpty() || value.key().compareTo(end.get()) <= 0)
                 .sorted(Comparator.comparing(LedgerValue::key))
                 .toList();
-        String cursor = PrefixWatch.cursorAt(charter, scans.stream().map(ShardAnswer.Scanned::position).toList());
+        String cursor = PrefixWatch.cursorAt(
+                charter, scans.stream().map(ShardAnswer.Scanned::position).toList());
         return new LedgerPage(values.stream().limit(limit).toList(), end.isPresent() || values.size() > limit, cursor);
     }
 
@@ -114,15 +124,18 @@ public final class RoutedLedger implements Ledger {
     @Override
     public CompletableFuture<Long> openSession(Duration ttl) {
         return request(shards -> {
-            StepRules.require(ttl.compareTo(LedgerLimits.TTL_MIN) >= 0 && ttl.compareTo(LedgerLimits.TTL_MAX) <= 0,
+            StepRules.require(
+                    ttl.compareTo(LedgerLimits.TTL_MIN) >= 0 && ttl.compareTo(LedgerLimits.TTL_MAX) <= 0,
                     "a session lives from a second to a day");
-            return sessions(shards, new ShardCommand.OpenSession(name, ttl)).thenApply(opened -> opened.getFirst().id());
+            return sessions(shards, new ShardCommand.OpenSession(name, ttl))
+                    .thenApply(opened -> opened.getFirst().id());
         });
     }
 
     @Override
     public CompletableFuture<LedgerSession> renewSession(long session) {
-        return request(shards -> sessions(shards, new ShardCommand.RenewSession(session)).thenApply(List::getFirst));
+        return request(shards ->
+                sessions(shards, new ShardCommand.RenewSession(session)).thenApply(List::getFirst));
     }
 
     @Override
@@ -136,18 +149,24 @@ public final class RoutedLedger implements Ledger {
     }
 
     private CompletableFuture<List<LedgerSession>> sessions(ShardLanes shards, ShardCommand command) {
-        return shards.submit(Sharding.LOCK_SHARD, command, terms()).thenApply(answer -> ((ShardAnswer.Sessions) answer).sessions());
+        return shards.submit(Sharding.LOCK_SHARD, command, terms())
+                .thenApply(answer -> ((ShardAnswer.Sessions) answer).sessions());
     }
 
     @Override
     public CompletableFuture<LedgerLock> acquire(String lock, long session, int permits, Bytes value, Duration wait) {
         return request(shards -> {
             StepRules.checkKey(lock);
-            StepRules.require(permits >= 1 && permits <= LedgerLimits.PERMITS_MAX, "a lock has 1 to " + LedgerLimits.PERMITS_MAX + " permits");
-            StepRules.require(value.length() <= LedgerLimits.LOCK_VALUE_BYTES_MAX,
+            StepRules.require(
+                    permits >= 1 && permits <= LedgerLimits.PERMITS_MAX,
+                    "a lock has 1 to " + LedgerLimits.PERMITS_MAX + " permits");
+            StepRules.require(
+                    value.length() <= LedgerLimits.LOCK_VALUE_BYTES_MAX,
                     "the value of a lock has at most " + LedgerLimits.LOCK_VALUE_BYTES_MAX + " bytes");
             StepRules.require(!wait.isNegative() && wait.toDays() <= 365, "a wait lasts from no time to a year");
-            return new LockWait(shards, new ShardCommand.Acquire(lock, session, permits, value, true), wait, this::terms).start();
+            return new LockWait(
+                            shards, new ShardCommand.Acquire(lock, session, permits, value, true), wait, this::terms)
+                    .start();
         });
     }
 
@@ -175,7 +194,8 @@ public final class RoutedLedger implements Ledger {
             RequestTerms terms = terms();
             // The read waits for a transaction that is acknowledged, but not yet finished in this shard.
             return get(key).thenCompose(_ -> shards.mark(shard, terms))
-                    .thenCompose(mark -> shards.query(shard, new PeerRequest.Prove(key, mark.position()), PeerReply.Proven.class, terms))
+                    .thenCompose(mark -> shards.query(
+                            shard, new PeerRequest.Prove(key, mark.position()), PeerReply.Proven.class, terms))
                     .thenApply(PeerReply.Proven::proof);
         });
     }

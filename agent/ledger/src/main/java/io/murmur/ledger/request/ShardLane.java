@@ -30,7 +30,8 @@ final class ShardLane {
     private static final int COMMAND_BYTES = 512;
     private static final int RETRY_MILLIS = 15;
 
-    private record Waiting(ShardCommand command, int weight, RequestTerms terms, int blocked, CompletableFuture<ShardAnswer> answer) {}
+    private record Waiting(
+            ShardCommand command, int weight, RequestTerms terms, int blocked, CompletableFuture<ShardAnswer> answer) {}
 
     private final int shard;
     private final ShardRoutes routes;
@@ -147,8 +148,11 @@ final class ShardLane {
 
     private void deliver(Waiting waiting, ShardAnswer answer) {
         switch (answer) {
-            case ShardAnswer.Again _ -> after(Math.min(1 + waiting.blocked, 50), () ->
-                    enqueue(new Waiting(waiting.command, waiting.weight, waiting.terms, waiting.blocked + 1, waiting.answer)));
+            case ShardAnswer.Again _ ->
+                after(
+                        Math.min(1 + waiting.blocked, 50),
+                        () -> enqueue(new Waiting(
+                                waiting.command, waiting.weight, waiting.terms, waiting.blocked + 1, waiting.answer)));
             case ShardAnswer.Failed failed -> fail(waiting, failed.reason(), failed.message());
             default -> {
                 if (waiting.answer.complete(answer)) {
@@ -182,7 +186,10 @@ final class ShardLane {
     private void giveUp(Waiting waiting, boolean inDoubt) {
         String why = closed ? "this agent is stopping" : obstacle;
         if (inDoubt && !waiting.command.onlyReads()) {
-            fail(waiting, LedgerException.Reason.OUTCOME_UNKNOWN, "shard " + shard + " may or may not apply the request: " + why);
+            fail(
+                    waiting,
+                    LedgerException.Reason.OUTCOME_UNKNOWN,
+                    "shard " + shard + " may or may not apply the request: " + why);
         } else if (waiting.blocked > 0) {
             fail(waiting, LedgerException.Reason.BUSY, "an open transaction holds a key in shard " + shard);
         } else {

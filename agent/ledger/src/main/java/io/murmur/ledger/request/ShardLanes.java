@@ -26,7 +26,9 @@ public final class ShardLanes implements ShardCalls {
     public ShardLanes(Charter charter, ShardRoutes routes, Duration attempt) {
         this.charter = charter;
         this.routes = routes;
-        this.lanes = IntStream.range(0, charter.shards()).mapToObj(shard -> new ShardLane(shard, routes, attempt)).toList();
+        this.lanes = IntStream.range(0, charter.shards())
+                .mapToObj(shard -> new ShardLane(shard, routes, attempt))
+                .toList();
     }
 
     @Override
@@ -35,7 +37,8 @@ public final class ShardLanes implements ShardCalls {
     }
 
     /** Asks a leader for something that needs no entry in its log, until one answers. */
-    <T extends PeerReply> CompletableFuture<T> query(int shard, PeerRequest.Body request, Class<T> expected, RequestTerms terms) {
+    <T extends PeerReply> CompletableFuture<T> query(
+            int shard, PeerRequest.Body request, Class<T> expected, RequestTerms terms) {
         return routes.send(shard, request, QUERY_ATTEMPT)
                 .exceptionally(_ -> new PeerReply.Declined("no answer"))
                 .thenCompose(reply -> {
@@ -46,7 +49,8 @@ public final class ShardLanes implements ShardCalls {
                         throw new LedgerException(rejected.reason(), rejected.message());
                     }
                     if (closed || terms.isOver()) {
-                        throw new LedgerException(LedgerException.Reason.UNAVAILABLE, "shard " + shard + " is unavailable");
+                        throw new LedgerException(
+                                LedgerException.Reason.UNAVAILABLE, "shard " + shard + " is unavailable");
                     }
                     return CompletableFuture.completedFuture(reply)
                             .thenComposeAsync(_ -> query(shard, request, expected, terms), ShardLane.later(50));
@@ -54,12 +58,14 @@ public final class ShardLanes implements ShardCalls {
     }
 
     CompletableFuture<ChangeFeed.Stretch> follow(int shard, String prefix, long after, RequestTerms terms) {
-        return query(shard, new PeerRequest.Follow(prefix, after), PeerReply.Changes.class, terms).thenApply(PeerReply.Changes::stretch);
+        return query(shard, new PeerRequest.Follow(prefix, after), PeerReply.Changes.class, terms)
+                .thenApply(PeerReply.Changes::stretch);
     }
 
     /** Asks all shards at once. */
     <T> CompletableFuture<List<T>> each(IntFunction<CompletableFuture<T>> ask) {
-        List<CompletableFuture<T>> answers = IntStream.range(0, lanes.size()).mapToObj(ask).toList();
+        List<CompletableFuture<T>> answers =
+                IntStream.range(0, lanes.size()).mapToObj(ask).toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
     }

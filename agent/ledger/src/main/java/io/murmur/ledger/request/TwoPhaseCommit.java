@@ -36,7 +36,8 @@ public final class TwoPhaseCommit {
         this.steps = steps;
         this.terms = terms;
         this.ids = ids;
-        this.shardOfStep = steps.stream().map(step -> Sharding.shardOf(step, shardCount)).toList();
+        this.shardOfStep =
+                steps.stream().map(step -> Sharding.shardOf(step, shardCount)).toList();
         this.shards = List.copyOf(new TreeSet<>(shardOfStep));
     }
 
@@ -57,7 +58,8 @@ public final class TwoPhaseCommit {
                         .map(shard -> calls.submit(shard, new ShardCommand.Finish(id, commit), terms))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenCompose(_ -> commit
-                        ? calls.submit(shards.getFirst(), new ShardCommand.Forget(id), terms).thenApply(_ -> true)
+                        ? calls.submit(shards.getFirst(), new ShardCommand.Forget(id), terms)
+                                .thenApply(_ -> true)
                         : CompletableFuture.completedFuture(false));
     }
 
@@ -72,8 +74,15 @@ public final class TwoPhaseCommit {
             return decide(id);
         }
         int shard = shards.get(prepared);
-        List<Integer> own = IntStream.range(0, steps.size()).filter(step -> shardOfStep.get(step) == shard).boxed().toList();
-        return calls.result(shard, new ShardCommand.Prepare(id, shards, own.stream().map(steps::get).toList()), terms)
+        List<Integer> own = IntStream.range(0, steps.size())
+                .filter(step -> shardOfStep.get(step) == shard)
+                .boxed()
+                .toList();
+        return calls.result(
+                        shard,
+                        new ShardCommand.Prepare(
+                                id, shards, own.stream().map(steps::get).toList()),
+                        terms)
                 .exceptionally(failure -> {
                     abort(id, prepared + 1);
                     throw withoutEffect(failure, shard);
@@ -103,7 +112,9 @@ public final class TwoPhaseCommit {
                 .thenCompose(committed -> {
                     var _ = finish(calls, id, shards, committed);
                     // A leader has aborted the transaction if it took too long. It then begins anew.
-                    return committed ? CompletableFuture.completedFuture(LedgerResult.of(List.copyOf(values.values()))) : run();
+                    return committed
+                            ? CompletableFuture.completedFuture(LedgerResult.of(List.copyOf(values.values())))
+                            : run();
                 });
     }
 

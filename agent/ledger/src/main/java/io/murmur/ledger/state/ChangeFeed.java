@@ -1,5 +1,7 @@
 package io.murmur.ledger.state;
 
+import static java.util.Objects.requireNonNull;
+
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerValue;
@@ -7,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import static java.util.Objects.requireNonNull;
 
 /** The latest changes of a shard's keys and locks, numbered from 1. All replicas keep the same ones. */
 public final class ChangeFeed {
@@ -42,7 +43,8 @@ public final class ChangeFeed {
 
     Stretch read(String prefix, long after) {
         if (after < forgotten) {
-            throw new LedgerException(LedgerException.Reason.COMPACTED,
+            throw new LedgerException(
+                    LedgerException.Reason.COMPACTED,
                     "the changes after this cursor are no longer kept: list the keys, and watch from there");
         }
         List<Numbered> found = new ArrayList<>();

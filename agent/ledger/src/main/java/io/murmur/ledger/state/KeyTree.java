@@ -1,5 +1,7 @@
 package io.murmur.ledger.state;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.murmur.ledger.api.LedgerProof;
 import io.murmur.ledger.api.LedgerRoot;
 import io.murmur.ledger.api.LedgerValue;
@@ -13,7 +15,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The Merkle trie over the keys of a shard, of the same kind as that of the gossiped state. It follows the shard at a
@@ -45,7 +46,8 @@ public final class KeyTree {
         LedgerValue value = proof.value();
         // Every key is missing from the shards that it does not belong to.
         if (Sharding.shardOf(value.key(), root.shards()) != root.shard()
-                || !(Proof.decode(proof.path().toArray(), 0, proof.path().length()) instanceof Proof.Decoding.Decoded(Proof path))
+                || !(Proof.decode(proof.path().toArray(), 0, proof.path().length())
+                        instanceof Proof.Decoding.Decoded(Proof path))
                 || path.watermark() != root.position()) {
             return false;
         }
@@ -108,7 +110,9 @@ public final class KeyTree {
     }
 
     private static Hash content(LedgerValue row, Hasher hasher) {
-        byte[] bytes = ByteBuffer.allocate(Long.BYTES + row.value().length()).putLong(row.version()).array();
+        byte[] bytes = ByteBuffer.allocate(Long.BYTES + row.value().length())
+                .putLong(row.version())
+                .array();
         row.value().copyTo(bytes, Long.BYTES);
         return hasher.value(bytes, 0, bytes.length);
     }

@@ -1,5 +1,7 @@
 package io.murmur.ledger.state;
 
+import static java.util.Objects.requireNonNull;
+
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLock;
 import java.util.LinkedHashMap;
@@ -8,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import static java.util.Objects.requireNonNull;
 
 /**
  * Locks and semaphores. Each is a queue of tickets, and the first tickets may take the permits.
@@ -47,7 +48,9 @@ final class LockTable {
         List<Ticket> queue = queue(wish.name());
         int permits = queue.isEmpty() ? wish.permits() : queue.getFirst().permits();
         StepRules.require(permits == wish.permits(), wish.name() + " is in use with " + permits + " permits");
-        int place = (int) queue.stream().takeWhile(ticket -> ticket.holder().session() != wish.session()).count();
+        int place = (int) queue.stream()
+                .takeWhile(ticket -> ticket.holder().session() != wish.session())
+                .count();
         if (place == queue.size() && tickets >= TICKETS_MAX) {
             throw new LedgerException(LedgerException.Reason.FULL, TICKETS_MAX + " permits are held or awaited");
         }
@@ -56,7 +59,11 @@ final class LockTable {
             token = freshToken;
         }
         if (token != 0 || wish.queue()) {
-            put(new Ticket(wish.name(), permits, new LedgerLock.Holder(wish.session(), owner, token, wish.value()), nowMillis));
+            put(new Ticket(
+                    wish.name(),
+                    permits,
+                    new LedgerLock.Holder(wish.session(), owner, token, wish.value()),
+                    nowMillis));
         } else {
             release(wish.name(), wish.session());
         }
@@ -89,8 +96,10 @@ final class LockTable {
 
     LedgerLock read(String name) {
         List<Ticket> queue = queue(name);
-        List<LedgerLock.Holder> holders = queue.stream().filter(Ticket::holds).map(Ticket::holder).toList();
-        return new LedgerLock(name, queue.isEmpty() ? 0 : queue.getFirst().permits(), holders, queue.size() - holders.size());
+        List<LedgerLock.Holder> holders =
+                queue.stream().filter(Ticket::holds).map(Ticket::holder).toList();
+        return new LedgerLock(
+                name, queue.isEmpty() ? 0 : queue.getFirst().permits(), holders, queue.size() - holders.size());
     }
 
     void put(Ticket ticket) {
@@ -102,7 +111,9 @@ final class LockTable {
     }
 
     List<Ticket> all() {
-        return queues.values().stream().flatMap(queue -> queue.values().stream()).toList();
+        return queues.values().stream()
+                .flatMap(queue -> queue.values().stream())
+                .toList();
     }
 
     private List<Ticket> queue(String name) {

@@ -10,5 +10,10 @@ import java.util.List;
  * @param committed true only at the coordinator, from its decision until all participants know it
  * @param subjects the keys, locks and partitions that it has reserved here
  */
-public record OpenTransaction(long id, List<Integer> shards, long sinceMillis, boolean committed, List<String> subjects,
+public record OpenTransaction(
+        long id,
+        List<Integer> shards,
+        long sinceMillis,
+        boolean committed,
+        List<String> subjects,
         List<LedgerValue> writes) {}

@@ -1,11 +1,12 @@
 package io.murmur.ledger.state;
 
+import static java.util.Objects.requireNonNull;
+
 import io.murmur.ledger.api.LedgerException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
-import static java.util.Objects.requireNonNull;
 
 /** The answers to each sender's last parcel, so that a repeated parcel is answered and not applied (Ongaro, 6.3). */
 final class Receipts {
@@ -20,7 +21,12 @@ final class Receipts {
     private final LinkedHashMap<Long, Receipt> oldestFirst = new LinkedHashMap<>();
 
     List<ShardAnswer> once(Parcel parcel, long nowMillis, Function<Parcel, List<ShardAnswer>> apply) {
-        while (!oldestFirst.isEmpty() && nowMillis - requireNonNull(oldestFirst.firstEntry()).getValue().atMillis() > KEPT_MILLIS) {
+        while (!oldestFirst.isEmpty()
+                && nowMillis
+                                - requireNonNull(oldestFirst.firstEntry())
+                                        .getValue()
+                                        .atMillis()
+                        > KEPT_MILLIS) {
             oldestFirst.pollFirstEntry();
         }
         Receipt last = oldestFirst.get(parcel.sender());
@@ -29,8 +35,11 @@ final class Receipts {
         }
         if (last == null ? oldestFirst.size() >= SENDERS_MAX : last.sequence() > parcel.sequence()) {
             // Without a receipt, a copy of the parcel may yet be applied. Only this answer is true of that.
-            return Collections.nCopies(parcel.commands().size(), new ShardAnswer.Failed(
-                    LedgerException.Reason.OUTCOME_UNKNOWN, "the request is outdated, or too many agents use the shard"));
+            return Collections.nCopies(
+                    parcel.commands().size(),
+                    new ShardAnswer.Failed(
+                            LedgerException.Reason.OUTCOME_UNKNOWN,
+                            "the request is outdated, or too many agents use the shard"));
         }
         List<ShardAnswer> answers = apply.apply(parcel);
         put(new Receipt(parcel.sender(), parcel.sequence(), nowMillis, answers));

@@ -15,8 +15,8 @@ final class SessionTable {
     record Timed(LedgerSession session, long endMillis) {}
 
     private final Map<Long, Timed> byId = new TreeMap<>();
-    private final TreeSet<Timed> byEnd = new TreeSet<>(
-            Comparator.comparingLong(Timed::endMillis).thenComparingLong(timed -> timed.session().id()));
+    private final TreeSet<Timed> byEnd = new TreeSet<>(Comparator.comparingLong(Timed::endMillis)
+            .thenComparingLong(timed -> timed.session().id()));
     private final LockTable locks;
 
     SessionTable(LockTable locks) {

@@ -40,7 +40,8 @@ final class ShardRows {
         return row == null ? missing(key) : row;
     }
 
-    @Nullable String keyAfter(String key) {
+    @Nullable
+    String keyAfter(String key) {
         return rows.higherKey(key);
     }
 
@@ -53,7 +54,9 @@ final class ShardRows {
 
     /** Returns by how many bytes these writes would let the shard grow. */
     long growth(List<LedgerValue> writes) {
-        return writes.stream().mapToLong(row -> stored(row) - stored(get(row.key()))).sum();
+        return writes.stream()
+                .mapToLong(row -> stored(row) - stored(get(row.key())))
+                .sum();
     }
 
     ShardAnswer.Scanned scan(ShardCommand.Scan scan, long position) {
@@ -61,7 +64,8 @@ final class ShardRows {
         boolean fromFirst = scan.after().compareTo(first) < 0;
         List<LedgerValue> found = new ArrayList<>();
         long weight = 0;
-        for (LedgerValue row : rows.tailMap(fromFirst ? first : scan.after(), fromFirst).values()) {
+        for (LedgerValue row :
+                rows.tailMap(fromFirst ? first : scan.after(), fromFirst).values()) {
             if (!row.key().startsWith(scan.prefix())) {
                 break;
             }

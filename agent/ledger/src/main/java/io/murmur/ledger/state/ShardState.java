@@ -72,7 +72,8 @@ public final class ShardState {
         return switch (command) {
             case ShardCommand.Run run -> run(run.steps(), writes -> writes.forEach(this::write));
             case ShardCommand.Prepare prepare -> prepare(prepare);
-            case ShardCommand.Decide(long id, boolean commit) -> new ShardAnswer.Flag(transactions.decide(id, commit, now));
+            case ShardCommand.Decide(long id, boolean commit) ->
+                new ShardAnswer.Flag(transactions.decide(id, commit, now));
             case ShardCommand.Finish(long id, boolean commit) -> new ShardAnswer.Flag(transactions.finish(id, commit));
             case ShardCommand.Forget(long id) -> new ShardAnswer.Flag(transactions.finish(id, false));
             case ShardCommand.Scan scan -> scan(scan);
@@ -84,7 +85,9 @@ public final class ShardState {
             case ShardCommand.ListSessions _ -> new ShardAnswer.Sessions(sessions());
             case ShardCommand.Acquire acquire -> acquire(acquire);
             case ShardCommand.Release(String name, long session) ->
-                transactions.reserves(StepRules.lockSubject(name)) ? AGAIN : new ShardAnswer.Flag(locks.release(name, session));
+                transactions.reserves(StepRules.lockSubject(name))
+                        ? AGAIN
+                        : new ShardAnswer.Flag(locks.release(name, session));
             case ShardCommand.ReadLock(String name) -> new ShardAnswer.Locked(locks.read(name), position());
         };
     }
@@ -109,8 +112,10 @@ public final class ShardState {
             return AGAIN;
         }
         List<String> subjects = prepare.steps().stream().map(StepRules::subject).toList();
-        return run(prepare.steps(), writes -> transactions.add(
-                new OpenTransaction(prepare.transaction(), prepare.shards(), clock.nowMillis(), false, subjects, writes)));
+        return run(
+                prepare.steps(),
+                writes -> transactions.add(new OpenTransaction(
+                        prepare.transaction(), prepare.shards(), clock.nowMillis(), false, subjects, writes)));
     }
 
     /** A prepared write may be acknowledged already, so a list must wait for it. It need not wait for later ones. */
@@ -130,7 +135,8 @@ public final class ShardState {
     private void requireRoom(List<LedgerValue> writes) {
         long room = Math.max(0, bytesMax - rows.bytes() - transactions.bytes());
         if (ShardRows.weight(writes) > room && rows.growth(writes) > room) {
-            throw new LedgerException(LedgerException.Reason.FULL, "the shard may hold " + bytesMax + " bytes: delete keys");
+            throw new LedgerException(
+                    LedgerException.Reason.FULL, "the shard may hold " + bytesMax + " bytes: delete keys");
         }
     }
 
@@ -143,7 +149,8 @@ public final class ShardState {
     /** Returns an immutable copy. It shares the values, so it costs one reference for each row. */
     public List<SnapshotPiece> snapshot() {
         List<SnapshotPiece> pieces = new ArrayList<>();
-        pieces.add(new SnapshotPiece.Head(clock, counter, feed.forgotten(), receipts.all(), transactions.all(), sessions.all(), locks.all()));
+        pieces.add(new SnapshotPiece.Head(
+                clock, counter, feed.forgotten(), receipts.all(), transactions.all(), sessions.all(), locks.all()));
         cut(rows.all(), part -> pieces.add(new SnapshotPiece.Rows(part)));
         cut(feed.since(feed.forgotten()), part -> pieces.add(new SnapshotPiece.Changes(part)));
         return pieces;

@@ -1,7 +1,8 @@
 package io.murmur.ledger.state;
 
-import io.murmur.ledger.api.LedgerStep;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.murmur.ledger.api.LedgerStep;
 
 /** The shard of a key, by jump consistent hashing (Lamping and Veach, 2014). */
 public final class Sharding {

@@ -9,8 +9,14 @@ public sealed interface SnapshotPiece {
     RecordFormat<SnapshotPiece> FORMAT = new RecordFormat<>(SnapshotPiece.class);
 
     /** Everything but the rows and the feed. */
-    record Head(ShardClock clock, long counter, long forgotten, List<Receipts.Receipt> receipts,
-            List<OpenTransaction> transactions, List<SessionTable.Timed> sessions, List<LockTable.Ticket> tickets)
+    record Head(
+            ShardClock clock,
+            long counter,
+            long forgotten,
+            List<Receipts.Receipt> receipts,
+            List<OpenTransaction> transactions,
+            List<SessionTable.Timed> sessions,
+            List<LockTable.Ticket> tickets)
             implements SnapshotPiece {}
 
     record Rows(List<LedgerValue> rows) implements SnapshotPiece {}

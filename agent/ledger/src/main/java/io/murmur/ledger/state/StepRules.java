@@ -1,11 +1,12 @@
 package io.murmur.ledger.state;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Which steps are well-formed, and what they touch. The names of locks and partitions begin with NUL, as no key does. */
 public final class StepRules {
@@ -14,7 +15,8 @@ public final class StepRules {
     private StepRules() {}
 
     public static void check(List<LedgerStep> steps) {
-        require(!steps.isEmpty() && steps.size() <= LedgerLimits.STEPS_MAX,
+        require(
+                !steps.isEmpty() && steps.size() <= LedgerLimits.STEPS_MAX,
                 "a transaction has 1 to " + LedgerLimits.STEPS_MAX + " steps");
         for (LedgerStep step : steps) {
             checkKey(step.key());
@@ -30,16 +32,21 @@ public final class StepRules {
 
     public static void checkPrefix(String prefix) {
         byte[] bytes = prefix.getBytes(UTF_8);
-        require(bytes.length <= LedgerLimits.KEY_BYTES_MAX, "a key has at most " + LedgerLimits.KEY_BYTES_MAX + " bytes");
+        require(
+                bytes.length <= LedgerLimits.KEY_BYTES_MAX,
+                "a key has at most " + LedgerLimits.KEY_BYTES_MAX + " bytes");
         require(prefix.indexOf(0) < 0 && new String(bytes, UTF_8).equals(prefix), "a key is Unicode text without NUL");
     }
 
     static void checkValue(Bytes value) {
-        require(value.length() <= LedgerLimits.VALUE_BYTES_MAX, "a value has at most " + LedgerLimits.VALUE_BYTES_MAX + " bytes");
+        require(
+                value.length() <= LedgerLimits.VALUE_BYTES_MAX,
+                "a value has at most " + LedgerLimits.VALUE_BYTES_MAX + " bytes");
     }
 
     static void checkWeight(long bytes) {
-        require(bytes <= LedgerLimits.TRANSACTION_BYTES_MAX,
+        require(
+                bytes <= LedgerLimits.TRANSACTION_BYTES_MAX,
                 "a transaction carries, reads or writes at most " + LedgerLimits.TRANSACTION_BYTES_MAX + " bytes");
     }
 
@@ -53,7 +60,8 @@ public final class StepRules {
     public static boolean mayWrite(LedgerStep step) {
         return switch (step) {
             case LedgerStep.Put _, LedgerStep.Delete _, LedgerStep.Add _, LedgerStep.Call _ -> true;
-            case LedgerStep.Get _, LedgerStep.ExpectVersion _, LedgerStep.ExpectValue _, LedgerStep.ExpectLock _ -> false;
+            case LedgerStep.Get _, LedgerStep.ExpectVersion _, LedgerStep.ExpectValue _, LedgerStep.ExpectLock _ ->
+                false;
         };
     }
 

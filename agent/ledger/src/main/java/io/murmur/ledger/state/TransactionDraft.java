@@ -1,5 +1,8 @@
 package io.murmur.ledger.state;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.LedgerResult;
@@ -14,8 +17,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 /** Takes the steps of a transaction without changing the shard, and collects their writes. */
 final class TransactionDraft {
@@ -49,7 +50,8 @@ final class TransactionDraft {
                 values.add(take(step));
             } catch (Unmet unmet) {
                 LedgerValue found = rows.get(StepRules.subject(step));
-                return new LedgerResult(values.size(), requireNonNull(unmet.getMessage()), List.of(named(step.key(), found)));
+                return new LedgerResult(
+                        values.size(), requireNonNull(unmet.getMessage()), List.of(named(step.key(), found)));
             }
         }
         StepRules.checkWeight(ShardRows.weight(values));
@@ -74,9 +76,15 @@ final class TransactionDraft {
             case LedgerStep.ExpectVersion expect ->
                 expect(read(key).version() == expect.version(), read(key), "the key has another version");
             case LedgerStep.ExpectValue expect ->
-                expect(read(key).exists() && read(key).value().equals(expect.value()), read(key), "the key has another value");
+                expect(
+                        read(key).exists() && read(key).value().equals(expect.value()),
+                        read(key),
+                        "the key has another value");
             case LedgerStep.ExpectLock expect ->
-                expect(locks.isHeld(key, expect.token()), ShardRows.missing(key), "the lock is not held with this token");
+                expect(
+                        locks.isHeld(key, expect.token()),
+                        ShardRows.missing(key),
+                        "the lock is not held with this token");
             case LedgerStep.Call call -> new LedgerValue(key, call(call), 0);
         };
     }
@@ -90,7 +98,8 @@ final class TransactionDraft {
 
     private LedgerValue add(LedgerValue counter, long amount) throws Unmet {
         try {
-            long old = counter.exists() ? Long.parseLong(new String(counter.value().toArray(), UTF_8)) : 0;
+            long old =
+                    counter.exists() ? Long.parseLong(new String(counter.value().toArray(), UTF_8)) : 0;
             byte[] sum = Long.toString(Math.addExact(old, amount)).getBytes(UTF_8);
             return write(new LedgerValue(counter.key(), Bytes.of(sum), version));
         } catch (NumberFormatException | ArithmeticException _) {
@@ -102,7 +111,8 @@ final class TransactionDraft {
         LedgerMachine machine = machines.get(call.machine());
         if (machine == null) {
             // A refusal would let this replica differ from those that have the machine. So the replica stops.
-            throw new IllegalStateException("the log needs the state machine " + call.machine() + ", which this agent lacks");
+            throw new IllegalStateException(
+                    "the log needs the state machine " + call.machine() + ", which this agent lacks");
         }
         try {
             return requireNonNull(machine.apply(call.command(), new Partition(StepRules.subject(call))));

@@ -1,5 +1,8 @@
 package io.murmur.ledger.exchange;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerResult;
 import io.murmur.ledger.api.LedgerStep;
@@ -13,8 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ExchangeMachineTest {
     private final SteppedShard shard = new SteppedShard(1 << 26, new ExchangeMachine());
@@ -24,14 +25,20 @@ class ExchangeMachineTest {
     }
 
     private BookStatement book(String symbol) {
-        return BookStatement.FORMAT.decode(shard.run(new BookCommand.Inspect().at(symbol)).last().value().toArray());
+        return BookStatement.FORMAT.decode(
+                shard.run(new BookCommand.Inspect().at(symbol)).last().value().toArray());
     }
 
     @Test
     void ordersAreFilledByPriceAndThenByTime() {
-        shard.run(order("A", 1, true, 99, 5, false), order("A", 2, true, 101, 5, false), order("A", 3, true, 99, 5, false));
+        shard.run(
+                order("A", 1, true, 99, 5, false),
+                order("A", 2, true, 101, 5, false),
+                order("A", 3, true, 99, 5, false));
         shard.run(order("A", 4, false, 90, 7, false));
-        assertEquals(List.of(new BookStatement.Resting(1, 99, 3), new BookStatement.Resting(3, 99, 5)), book("A").bids());
+        assertEquals(
+                List.of(new BookStatement.Resting(1, 99, 3), new BookStatement.Resting(3, 99, 5)),
+                book("A").bids());
         assertEquals(5 * 101 + 2 * 99, book("A").accounts().getLast().cash());
     }
 
@@ -46,8 +53,10 @@ class ExchangeMachineTest {
 
     @Test
     void threeShardsHoldFiveBooksEach() {
-        assertEquals(Map.of(0, 5L, 1, 5L, 2, 5L),
-                TradingFloor.SYMBOLS.stream().collect(Collectors.groupingBy(symbol -> Sharding.shardOf(symbol, 3), Collectors.counting())));
+        assertEquals(
+                Map.of(0, 5L, 1, 5L, 2, 5L),
+                TradingFloor.SYMBOLS.stream()
+                        .collect(Collectors.groupingBy(symbol -> Sharding.shardOf(symbol, 3), Collectors.counting())));
     }
 
     @Test
@@ -61,20 +70,26 @@ class ExchangeMachineTest {
     @Test
     void theAuditFindsHalfATrade() {
         shard.run(new BookCommand.Order(0, 1, true, 100, 1, false, 100).at("A"));
-        assertTrue(ExchangeAudit.of(List.of(book("A")), new long[][] {{1}}, 0).faults().getFirst().contains("in part"));
+        assertTrue(ExchangeAudit.of(List.of(book("A")), new long[][] {{1}}, 0)
+                .faults()
+                .getFirst()
+                .contains("in part"));
     }
 
     private int faultsIfTheFirstOrderIsApplied(int times, boolean answered) {
         AtomicBoolean struck = new AtomicBoolean();
-        TradingFloor floor = new TradingFloor(steps -> {
-            if (steps.size() > 1 || struck.getAndSet(true)) {
-                return CompletableFuture.completedFuture(shard.run(steps.toArray(LedgerStep[]::new)));
-            }
-            IntStream.range(0, times).forEach(_ -> shard.run(steps.getFirst()));
-            return answered
-                    ? CompletableFuture.completedFuture(LedgerResult.of(List.of()))
-                    : CompletableFuture.failedFuture(new LedgerException(LedgerException.Reason.OUTCOME_UNKNOWN, "lost"));
-        }, 1);
+        TradingFloor floor = new TradingFloor(
+                steps -> {
+                    if (steps.size() > 1 || struck.getAndSet(true)) {
+                        return CompletableFuture.completedFuture(shard.run(steps.toArray(LedgerStep[]::new)));
+                    }
+                    IntStream.range(0, times).forEach(_ -> shard.run(steps.getFirst()));
+                    return answered
+                            ? CompletableFuture.completedFuture(LedgerResult.of(List.of()))
+                            : CompletableFuture.failedFuture(
+                                    new LedgerException(LedgerException.Reason.OUTCOME_UNKNOWN, "lost"));
+                },
+                1);
         while (!struck.get()) {
             floor.trade(1000, Duration.ofMillis(30));
         }

@@ -1,5 +1,11 @@
 package io.murmur.ledger.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerException;
@@ -26,11 +32,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -41,7 +42,8 @@ final class LedgerCluster implements AutoCloseable {
 
     final Queue<LedgerEvent> events = new ConcurrentLinkedQueue<>();
     final Map<String, List<Bytes>> secrets = new ConcurrentHashMap<>();
-    LedgerSettings.Pacing pacing = new LedgerSettings.Pacing(Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
+    LedgerSettings.Pacing pacing =
+            new LedgerSettings.Pacing(Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
     boolean durable = true;
 
     private final Path folder;
@@ -75,7 +77,10 @@ final class LedgerCluster implements AutoCloseable {
     }
 
     static LedgerException.Reason failure(CompletableFuture<?> request) {
-        return assertInstanceOf(LedgerException.class, assertThrows(CompletionException.class, request::join).getCause()).reason();
+        return assertInstanceOf(
+                        LedgerException.class,
+                        assertThrows(CompletionException.class, request::join).getCause())
+                .reason();
     }
 
     int port(String name) {
@@ -85,7 +90,8 @@ final class LedgerCluster implements AutoCloseable {
     void start(String... names) throws IOException {
         for (String name : names) {
             var bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), port(name));
-            var settings = new LedgerSettings(name, "", bind, "127.0.0.1:" + port(name), folder.resolve(name), durable, layout, pacing);
+            var settings = new LedgerSettings(
+                    name, "", bind, "127.0.0.1:" + port(name), folder.resolve(name), durable, layout, pacing);
             running.put(name, LedgerNode.start(settings, new Gossip(name), List.of(new ExchangeMachine())));
         }
     }
@@ -112,7 +118,8 @@ final class LedgerCluster implements AutoCloseable {
     }
 
     boolean reports(String name, String words) {
-        return status(name).troubles().stream().anyMatch(trouble -> trouble.message().contains(words));
+        return status(name).troubles().stream()
+                .anyMatch(trouble -> trouble.message().contains(words));
     }
 
     <T extends LedgerEvent> List<T> seen(Class<T> kind) {
@@ -122,8 +129,12 @@ final class LedgerCluster implements AutoCloseable {
     void await(String what, BooleanSupplier condition) {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - end < 0, () -> "never: " + what + "\n" + seen(LedgerEvent.Troubled.class)
-                    + running.keySet().stream().map(name -> "\n" + name + " " + status(name)).toList());
+            assertTrue(
+                    System.nanoTime() - end < 0,
+                    () -> "never: " + what + "\n" + seen(LedgerEvent.Troubled.class)
+                            + running.keySet().stream()
+                                    .map(name -> "\n" + name + " " + status(name))
+                                    .toList());
             LockSupport.parkNanos(10_000_000);
         }
     }

@@ -1,5 +1,8 @@
 package io.murmur.ledger.node;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerSettings;
@@ -27,8 +30,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Measures the ledger's figures in docs/benchmarks.md. It prints times, and asserts only that nothing is lost. */
 @Tag("campaign")
@@ -41,13 +42,16 @@ class LedgerFiguresIT {
     void threeShardsAgainstOne(@TempDir Path folder) throws IOException {
         String[] three = {"a", "b", "c"};
         String[] nine = {"a", "b", "c", "d", "e", "f", "g", "h", "i"};
-        try (var small = new LedgerCluster(folder.resolve("1"), 1, three); var large = new LedgerCluster(folder.resolve("3"), 3, nine)) {
+        try (var small = new LedgerCluster(folder.resolve("1"), 1, three);
+                var large = new LedgerCluster(folder.resolve("3"), 3, nine)) {
             List<Ledger> one = startInMemory(small, three);
             List<Ledger> all = startInMemory(large, nine);
             for (int round = 1; round <= 6; round++) {
                 long single = writesPerSecond(one, 512);
                 long triple = writesPerSecond(all, 3 * 512);
-                System.out.printf("round %d: one shard %d writes/s, three %d: %.2f x%n", round, single, triple, (double) triple / single);
+                System.out.printf(
+                        "round %d: one shard %d writes/s, three %d: %.2f x%n",
+                        round, single, triple, (double) triple / single);
             }
         }
     }
@@ -66,14 +70,16 @@ class LedgerFiguresIT {
         LongAdder writes = new LongAdder();
         long began = System.nanoTime();
         IntStream.range(0, writers)
-                .mapToObj(writer -> CompletableFuture.runAsync(() -> {
-                    Ledger ledger = agents.get(writer % agents.size());
-                    for (long version = 0; secondsSince(began) < 3; writes.increment()) {
-                        long next = ledger.put("key" + writer, value).join();
-                        assertTrue(next > version);
-                        version = next;
-                    }
-                }, Thread::startVirtualThread))
+                .mapToObj(writer -> CompletableFuture.runAsync(
+                        () -> {
+                            Ledger ledger = agents.get(writer % agents.size());
+                            for (long version = 0; secondsSince(began) < 3; writes.increment()) {
+                                long next = ledger.put("key" + writer, value).join();
+                                assertTrue(next > version);
+                                version = next;
+                            }
+                        },
+                        Thread::startVirtualThread))
                 .toList()
                 .forEach(CompletableFuture::join);
         return Math.round(writes.doubleValue() / secondsSince(began));
@@ -90,14 +96,18 @@ class LedgerFiguresIT {
                 String leader = agents.leader(0);
                 long began = System.nanoTime();
                 agents.kill(leader);
-                assertEquals(LedgerCluster.text("" + 20 * (kill + 1)), ledger.transact(add).join().last().value());
+                assertEquals(
+                        LedgerCluster.text("" + 20 * (kill + 1)),
+                        ledger.transact(add).join().last().value());
                 seconds[kill] = secondsSince(began);
                 System.out.printf("%.2f ", seconds[kill]);
                 agents.start(leader);
                 agents.awaitLeaderAt(leader);
             }
             Arrays.sort(seconds);
-            System.out.printf("%nnext commit: median %.2f s, worst %.2f s%n", seconds[seconds.length / 2], seconds[seconds.length - 1]);
+            System.out.printf(
+                    "%nnext commit: median %.2f s, worst %.2f s%n",
+                    seconds[seconds.length / 2], seconds[seconds.length - 1]);
         }
     }
 
@@ -111,7 +121,10 @@ class LedgerFiguresIT {
             new Random(1).nextBytes(value);
             int keys = 3200;
             for (int first = 0; first < keys; first += 100) {
-                IntStream.range(first, first + 100).mapToObj(i -> cluster.at("a").put("k" + i, Bytes.of(value))).toList().forEach(CompletableFuture::join);
+                IntStream.range(first, first + 100)
+                        .mapToObj(i -> cluster.at("a").put("k" + i, Bytes.of(value)))
+                        .toList()
+                        .forEach(CompletableFuture::join);
             }
             double megabytes = keys * (value.length / 1e6);
             for (int round = 1; round <= 4; round++) {
@@ -123,8 +136,13 @@ class LedgerFiguresIT {
                     }
                     FramedFiles.force(folder.resolve("plain" + round));
                 }
-                System.out.printf("round %d: %.0f MB at %.0f MB/s; a plain file at %.0f MB/s; %s%n", round, megabytes, megabytes / seconds,
-                        megabytes / secondsSince(began), cluster.seen(LedgerEvent.SnapshotInstalled.class));
+                System.out.printf(
+                        "round %d: %.0f MB at %.0f MB/s; a plain file at %.0f MB/s; %s%n",
+                        round,
+                        megabytes,
+                        megabytes / seconds,
+                        megabytes / secondsSince(began),
+                        cluster.seen(LedgerEvent.SnapshotInstalled.class));
             }
         }
     }
@@ -174,7 +192,9 @@ class LedgerFiguresIT {
     }
 
     private static void tradeFor(CompletableFuture<?> trading, int seconds) {
-        trading.thenApply(_ -> true).completeOnTimeout(false, seconds, TimeUnit.SECONDS).join();
+        trading.thenApply(_ -> true)
+                .completeOnTimeout(false, seconds, TimeUnit.SECONDS)
+                .join();
     }
 
     private static double secondsSince(long nanos) {

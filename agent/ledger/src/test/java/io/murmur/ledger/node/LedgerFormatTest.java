@@ -1,5 +1,11 @@
 package io.murmur.ledger.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.format.FramedFiles;
 import io.murmur.ledger.link.PeerReply;
@@ -11,6 +17,8 @@ import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.SnapshotPiece;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -21,18 +29,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 
 /** Declarations are the ledger's format. These tests fail when a change would make written bytes unreadable. */
 class LedgerFormatTest {
-    private static final LogBatch BATCH = new LogBatch(-1, 2, 300, List.of(new Parcel(4, 5,
-            List.of(new ShardCommand.Run(List.of(new LedgerStep.Put("k", LedgerCluster.text("v"))))), List.of())));
+    private static final LogBatch BATCH = new LogBatch(
+            -1,
+            2,
+            300,
+            List.of(new Parcel(
+                    4,
+                    5,
+                    List.of(new ShardCommand.Run(List.of(new LedgerStep.Put("k", LedgerCluster.text("v"))))),
+                    List.of())));
     private static final byte[] WRITTEN = HexFormat.of().parseHex("020104d80402080a02000202026b027600");
 
     @Test
@@ -44,7 +52,13 @@ class LedgerFormatTest {
     @Test
     void theDeclarationsAreThoseOfVersionOne() throws IOException {
         Set<String> lines = new TreeSet<>();
-        Stream.of(LogBatch.class, SnapshotPiece.class, MemberFile.Promises.class, AgentCard.class, PeerRequest.class, PeerReply.class)
+        Stream.of(
+                        LogBatch.class,
+                        SnapshotPiece.class,
+                        MemberFile.Promises.class,
+                        AgentCard.class,
+                        PeerRequest.class,
+                        PeerReply.class)
                 .forEach(type -> describe(type, lines));
         try (InputStream fixture = requireNonNull(getClass().getResourceAsStream("/ledger-format-1.txt"))) {
             assertEquals(new String(fixture.readAllBytes(), UTF_8), String.join("\n", lines) + "\n");
@@ -74,11 +88,17 @@ class LedgerFormatTest {
         Class<?> named = (Class<?>) type;
         String name = named.getName().replaceAll(".*\\.", "").replace('$', '.');
         if (named.isRecord()) {
-            lines.add(name + " has " + Stream.of(named.getRecordComponents()).map(part -> describe(part.getGenericType(), lines) + " " + part.getName()).toList());
+            lines.add(name + " has "
+                    + Stream.of(named.getRecordComponents())
+                            .map(part -> describe(part.getGenericType(), lines) + " " + part.getName())
+                            .toList());
         } else if (named.isEnum()) {
             lines.add(name + " is one of " + Arrays.toString(named.getEnumConstants()));
         } else if (named.isSealed()) {
-            lines.add(name + " is one of " + Stream.of(named.getPermittedSubclasses()).map(each -> describe(each, lines)).toList());
+            lines.add(name + " is one of "
+                    + Stream.of(named.getPermittedSubclasses())
+                            .map(each -> describe(each, lines))
+                            .toList());
         }
         return name;
     }

@@ -1,5 +1,12 @@
 package io.murmur.ledger.node;
 
+import static io.murmur.ledger.node.LedgerCluster.failure;
+import static io.murmur.ledger.node.LedgerCluster.text;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerException;
@@ -24,12 +31,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import static java.util.Objects.requireNonNull;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.murmur.ledger.node.LedgerCluster.failure;
-import static io.murmur.ledger.node.LedgerCluster.text;
 
 /** Agents that come, go, and lose their disks. */
 @Timeout(180)
@@ -44,17 +45,22 @@ class LedgerMembersIT {
             String ledger = cluster.at("c").status().ledger();
             cluster.stop("c");
             count(cluster.at("a"), 60);
-            cluster.await("snapshots", () -> cluster.status("b").shards().getFirst().snapshotBytes() > 0);
+            cluster.await(
+                    "snapshots", () -> cluster.status("b").shards().getFirst().snapshotBytes() > 0);
             cluster.stop("a", "b");
             FileUtils.deleteFully(folder.resolve("a"));
 
             // Only b has the writes. If a and c made a majority, they would be lost.
             cluster.start("a", "c");
             assertEquals(ledger, cluster.at("a").status().ledger());
-            assertEquals(LedgerException.Reason.UNAVAILABLE, failure(cluster.at("a").within(Duration.ofSeconds(1)).get("n")));
+            assertEquals(
+                    LedgerException.Reason.UNAVAILABLE,
+                    failure(cluster.at("a").within(Duration.ofSeconds(1)).get("n")));
 
             cluster.start("b");
-            cluster.await("a is a member again", () -> !cluster.seen(LedgerEvent.Moved.class).isEmpty());
+            cluster.await(
+                    "a is a member again",
+                    () -> !cluster.seen(LedgerEvent.Moved.class).isEmpty());
             cluster.stop("b");
             assertEquals(text("60"), cluster.at("a").get("n").join().value());
         }
@@ -63,18 +69,27 @@ class LedgerMembersIT {
     @Test
     void aDeadMemberIsReplacedAndItsSessionsEnd(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
-            cluster.pacing = new LedgerSettings.Pacing(Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofSeconds(1), 10);
+            cluster.pacing = new LedgerSettings.Pacing(
+                    Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofSeconds(1), 10);
             cluster.durable = false;
             cluster.start("a", "b", "c");
             cluster.at("c").openSession(Duration.ofHours(1)).join();
             cluster.at("a").openSession(Duration.ofSeconds(1)).join();
             count(cluster.at("a"), 20);
             cluster.stop("c");
-            cluster.await("both sessions end", () -> cluster.status("a").shards().getFirst().sessions() == 0);
-            assertEquals(List.of("a", "b", "c"), cluster.status("a").shards().getFirst().members());
+            cluster.await(
+                    "both sessions end",
+                    () -> cluster.status("a").shards().getFirst().sessions() == 0);
+            assertEquals(
+                    List.of("a", "b", "c"),
+                    cluster.status("a").shards().getFirst().members());
             cluster.start("d");
-            cluster.await("d takes over", () -> cluster.status("a").shards().getFirst().members().equals(List.of("a", "b", "d")));
-            cluster.await("by a snapshot", () -> !cluster.seen(LedgerEvent.SnapshotInstalled.class).isEmpty());
+            cluster.await(
+                    "d takes over",
+                    () -> cluster.status("a").shards().getFirst().members().equals(List.of("a", "b", "d")));
+            cluster.await(
+                    "by a snapshot",
+                    () -> !cluster.seen(LedgerEvent.SnapshotInstalled.class).isEmpty());
             cluster.stop("a");
             assertEquals(text("20"), cluster.at("d").get("n").join().value());
         }
@@ -104,7 +119,9 @@ class LedgerMembersIT {
         try (LedgerCluster cluster = new LedgerCluster(folder, 3, "a", "b", "c")) {
             cluster.start("a", "b", "c");
             Ledger ledger = cluster.at("a");
-            List<LedgerStep> steps = TradingFloor.SYMBOLS.stream().<LedgerStep>map(key -> new LedgerStep.Add(key, 1)).toList();
+            List<LedgerStep> steps = TradingFloor.SYMBOLS.stream()
+                    .<LedgerStep>map(key -> new LedgerStep.Add(key, 1))
+                    .toList();
             cluster.start("d", "e", "f", "g", "h", "i");
             AtomicLong done = new AtomicLong();
             cluster.await("each agent has one replica", () -> {
@@ -112,7 +129,9 @@ class LedgerMembersIT {
                 ledger.transact(steps).join().values().forEach(value -> assertEquals(expected, value.value()));
                 return "abcdefghi".chars().allMatch(name -> replicas(cluster, Character.toString(name)) == 1);
             });
-            cluster.await("old replicas are deleted", () -> requireNonNull(folder.resolve("a/shards").toFile().list()).length == 1);
+            cluster.await(
+                    "old replicas are deleted",
+                    () -> requireNonNull(folder.resolve("a/shards").toFile().list()).length == 1);
         }
     }
 
@@ -121,7 +140,8 @@ class LedgerMembersIT {
     void shardsWithOneReplicaMoveToo(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 2, "a")) {
             cluster.start("a");
-            TradingFloor.SYMBOLS.forEach(key -> cluster.at("a").put(key, text(key)).join());
+            TradingFloor.SYMBOLS.forEach(
+                    key -> cluster.at("a").put(key, text(key)).join());
             cluster.start("b");
             cluster.await("one moves", () -> replicas(cluster, "a") == 1 && replicas(cluster, "b") == 1);
             assertEquals(15, cluster.at("b").list("", "", 100).join().values().size());
@@ -136,12 +156,19 @@ class LedgerMembersIT {
             count(cluster.at("c"), 1);
             cluster.stop("c");
             for (int i = 0; i < 400; i++) {
-                cluster.at("a").put("long", Bytes.of(new byte[LedgerLimits.VALUE_BYTES_MAX])).join();
+                cluster.at("a")
+                        .put("long", Bytes.of(new byte[LedgerLimits.VALUE_BYTES_MAX]))
+                        .join();
             }
-            Path log = FramedFiles.list(folder.resolve("a/shards"), "").getFirst().resolve("current");
-            cluster.await("most of 27 segments are gone", () -> requireNonNull(log.toFile().list()).length < 10);
+            Path log =
+                    FramedFiles.list(folder.resolve("a/shards"), "").getFirst().resolve("current");
+            cluster.await(
+                    "most of 27 segments are gone",
+                    () -> requireNonNull(log.toFile().list()).length < 10);
             cluster.start("c");
-            cluster.await("c gets a snapshot", () -> !cluster.seen(LedgerEvent.SnapshotInstalled.class).isEmpty());
+            cluster.await(
+                    "c gets a snapshot",
+                    () -> !cluster.seen(LedgerEvent.SnapshotInstalled.class).isEmpty());
             cluster.stop("a", "c");
             cluster.start("c");
             count(cluster.at("c"), 1);
@@ -155,9 +182,15 @@ class LedgerMembersIT {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
             cluster.start("a", "b", "c");
             count(cluster.at("c"), 60);
-            cluster.await("a snapshot", () -> cluster.status("c").shards().getFirst().snapshotBytes() > 0);
+            cluster.await(
+                    "a snapshot", () -> cluster.status("c").shards().getFirst().snapshotBytes() > 0);
             cluster.stop("c");
-            Path snapshot = FramedFiles.list(FramedFiles.list(folder.resolve("c/shards"), "").getFirst().resolve("sm"), "").getFirst();
+            Path snapshot = FramedFiles.list(
+                            FramedFiles.list(folder.resolve("c/shards"), "")
+                                    .getFirst()
+                                    .resolve("sm"),
+                            "")
+                    .getFirst();
             byte[] whole = Files.readAllBytes(snapshot);
             Files.write(snapshot, Arrays.copyOf(whole, whole.length / 2));
             cluster.start("c");
@@ -169,7 +202,9 @@ class LedgerMembersIT {
     }
 
     private static long replicas(LedgerCluster cluster, String name) {
-        return cluster.status(name).shards().stream().filter(shard -> shard.part() != LedgerStatus.Part.NONE).count();
+        return cluster.status(name).shards().stream()
+                .filter(shard -> shard.part() != LedgerStatus.Part.NONE)
+                .count();
     }
 
     private static void count(Ledger ledger, int times) {
@@ -179,7 +214,8 @@ class LedgerMembersIT {
     }
 
     private static void assertRefused(LedgerCluster cluster, String words) {
-        String message = String.valueOf(assertThrows(IOException.class, () -> cluster.start("a")).getMessage());
+        String message = String.valueOf(
+                assertThrows(IOException.class, () -> cluster.start("a")).getMessage());
         assertTrue(message.contains(words), message);
     }
 }

@@ -1,5 +1,11 @@
 package io.murmur.ledger.node;
 
+import static io.murmur.ledger.node.LedgerCluster.failure;
+import static io.murmur.ledger.node.LedgerCluster.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerException;
@@ -27,11 +33,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.murmur.ledger.node.LedgerCluster.failure;
-import static io.murmur.ledger.node.LedgerCluster.text;
 
 /** Every operation, on three agents with three shards. */
 @Timeout(120)
@@ -78,7 +79,8 @@ class LedgerOperationsIT {
         keys.stream().map(key -> a.put(key, value)).toList().forEach(CompletableFuture::join);
         List<String> listed = new ArrayList<>();
         for (boolean more = true; more; ) {
-            LedgerPage page = b.list("page/", listed.isEmpty() ? "" : listed.getLast(), 8).join();
+            LedgerPage page =
+                    b.list("page/", listed.isEmpty() ? "" : listed.getLast(), 8).join();
             page.values().forEach(each -> listed.add(each.key()));
             more = page.more();
         }
@@ -93,7 +95,9 @@ class LedgerOperationsIT {
         LedgerWatch.Changed written = next(watch);
         assertEquals(text("1"), written.value().value());
         b.delete("w/1").join();
-        assertEquals(new LedgerValue("w/1", Bytes.NONE, 0), next(b.watch("w/", written.cursor()).join()).value());
+        assertEquals(
+                new LedgerValue("w/1", Bytes.NONE, 0),
+                next(b.watch("w/", written.cursor()).join()).value());
     }
 
     private static LedgerWatch.Changed next(LedgerWatch watch) {
@@ -105,17 +109,29 @@ class LedgerOperationsIT {
     void aLockPassesOnWhenItsSessionEndsAndTheOldTokenIsFenced() {
         long first = a.openSession(LONG).join();
         long second = b.openSession(LONG).join();
-        long old = a.acquire("lock", first, 1, text("a"), Duration.ZERO).join().token(first).orElseThrow();
-        assertTrue(b.acquire("lock", second, 1, text("b"), Duration.ofMillis(20)).join().token(second).isEmpty());
+        long old = a.acquire("lock", first, 1, text("a"), Duration.ZERO)
+                .join()
+                .token(first)
+                .orElseThrow();
+        assertTrue(b.acquire("lock", second, 1, text("b"), Duration.ofMillis(20))
+                .join()
+                .token(second)
+                .isEmpty());
         CompletableFuture<LedgerLock> waiting = b.acquire("lock", second, 1, text("b"), LONG);
         cluster.await("b waits", () -> a.lock("lock").join().waiting() == 1);
         a.closeSession(first).join();
         long token = waiting.join().token(second).orElseThrow();
         assertTrue(token > old);
         LedgerStep write = new LedgerStep.Put("fenced", text("x"));
-        assertEquals(1, a.transact(List.of(write, new LedgerStep.ExpectLock("lock", old))).join().refusedStep());
+        assertEquals(
+                1,
+                a.transact(List.of(write, new LedgerStep.ExpectLock("lock", old)))
+                        .join()
+                        .refusedStep());
         assertFalse(a.get("fenced").join().exists());
-        assertTrue(b.transact(List.of(write, new LedgerStep.ExpectLock("lock", token))).join().committed());
+        assertTrue(b.transact(List.of(write, new LedgerStep.ExpectLock("lock", token)))
+                .join()
+                .committed());
         assertEquals(LedgerException.Reason.NO_SESSION, failure(a.renewSession(first)));
     }
 
@@ -131,8 +147,12 @@ class LedgerOperationsIT {
     @Test
     void aTraceReachesTheFollowers() {
         a.traced("00-trace").put("traced", text("x")).join();
-        cluster.await("a follower applies it", () -> cluster.seen(LedgerEvent.Applied.class).size() >= 2);
-        assertEquals(List.of("00-trace"), cluster.seen(LedgerEvent.Applied.class).getFirst().traces());
+        cluster.await(
+                "a follower applies it",
+                () -> cluster.seen(LedgerEvent.Applied.class).size() >= 2);
+        assertEquals(
+                List.of("00-trace"),
+                cluster.seen(LedgerEvent.Applied.class).getFirst().traces());
     }
 
     @Test
@@ -147,10 +167,18 @@ class LedgerOperationsIT {
 
     @Test
     void badRequestsAreRefused() {
-        Stream.<CompletableFuture<?>>of(a.get(""), a.get("\0lhidden"), a.get("\ud800"), a.get("k".repeat(1025)),
-                        a.put("k", Bytes.of(new byte[LedgerLimits.VALUE_BYTES_MAX + 1])), a.transact(List.of()),
-                        a.transact(List.of(new LedgerStep.Call("unknown", "p", Bytes.NONE))), a.list("", "", 0),
-                        a.watch("", "nonsense"), a.watch("", a.status().ledger() + ".0.0.99999999"), a.openSession(Duration.ZERO))
+        Stream.<CompletableFuture<?>>of(
+                        a.get(""),
+                        a.get("\0lhidden"),
+                        a.get("\ud800"),
+                        a.get("k".repeat(1025)),
+                        a.put("k", Bytes.of(new byte[LedgerLimits.VALUE_BYTES_MAX + 1])),
+                        a.transact(List.of()),
+                        a.transact(List.of(new LedgerStep.Call("unknown", "p", Bytes.NONE))),
+                        a.list("", "", 0),
+                        a.watch("", "nonsense"),
+                        a.watch("", a.status().ledger() + ".0.0.99999999"),
+                        a.openSession(Duration.ZERO))
                 .forEach(request -> assertEquals(LedgerException.Reason.INVALID, failure(request)));
     }
 

@@ -1,5 +1,8 @@
 package io.murmur.ledger.node;
 
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerSettings;
@@ -23,8 +26,6 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import static java.util.Objects.requireNonNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Durable ledgers with the default timing in processes of their own, which can be killed. Files stand for gossip. The
@@ -46,7 +47,10 @@ final class LedgerProcesses implements AutoCloseable {
         this.shards = shards;
         names = IntStream.range(0, agents).mapToObj(i -> "agent" + i).toList();
         asker = open(folder, ASKER, LedgerCluster.freePort(), shards, names);
-        ports = Stream.generate(LedgerCluster::freePort).distinct().limit(agents).toList();
+        ports = Stream.generate(LedgerCluster::freePort)
+                .distinct()
+                .limit(agents)
+                .toList();
         for (String name : names) {
             start(name);
         }
@@ -58,15 +62,28 @@ final class LedgerProcesses implements AutoCloseable {
 
     /** Runs one agent until its input ends, as it does when the test dies. */
     public static void main(String[] words) throws IOException {
-        try (var _ = open(Path.of(words[0]), words[1], Integer.parseInt(words[2]), Integer.parseInt(words[3]), List.of(words[4].split(",")))) {
+        try (var _ = open(
+                Path.of(words[0]),
+                words[1],
+                Integer.parseInt(words[2]),
+                Integer.parseInt(words[3]),
+                List.of(words[4].split(",")))) {
             System.in.transferTo(OutputStream.nullOutputStream());
         }
     }
 
-    private static LedgerNode open(Path folder, String name, int port, int shards, List<String> founders) throws IOException {
+    private static LedgerNode open(Path folder, String name, int port, int shards, List<String> founders)
+            throws IOException {
         LedgerCluster.quieten();
-        var settings = new LedgerSettings(name, "", new InetSocketAddress(InetAddress.getLoopbackAddress(), port), "127.0.0.1:" + port,
-                folder.resolve(name), true, new LedgerSettings.Layout(founders, shards, 3, 1 << 26), LedgerSettings.Pacing.DEFAULT);
+        var settings = new LedgerSettings(
+                name,
+                "",
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                "127.0.0.1:" + port,
+                folder.resolve(name),
+                true,
+                new LedgerSettings.Layout(founders, shards, 3, 1 << 26),
+                LedgerSettings.Pacing.DEFAULT);
         return LedgerNode.start(settings, new CardFiles(folder, name), List.of(new ExchangeMachine()));
     }
 
@@ -81,14 +98,32 @@ final class LedgerProcesses implements AutoCloseable {
     }
 
     void start(String name) throws IOException {
-        List<String> command = List.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m",
-                "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-cp", System.getProperty("java.class.path"),
-                LedgerProcesses.class.getName(), folder.toString(), name, ports.get(names.indexOf(name)).toString(), "" + shards, String.join(",", names));
-        processes.put(name, new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
+        List<String> command = List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx512m",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-cp",
+                System.getProperty("java.class.path"),
+                LedgerProcesses.class.getName(),
+                folder.toString(),
+                name,
+                ports.get(names.indexOf(name)).toString(),
+                "" + shards,
+                String.join(",", names));
+        processes.put(
+                name,
+                new ProcessBuilder(command)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start());
     }
 
     void awaitLeaderAt(String name) {
-        assertTrue(requireNonNull(processes.get(name)).inputReader().lines().anyMatch(FOLLOWS::equals), name + " has ended");
+        assertTrue(
+                requireNonNull(processes.get(name)).inputReader().lines().anyMatch(FOLLOWS::equals),
+                name + " has ended");
     }
 
     void kill(String name) {
@@ -96,7 +131,14 @@ final class LedgerProcesses implements AutoCloseable {
     }
 
     void signal(String name, String signal) throws IOException {
-        new ProcessBuilder("sh", "-c", "kill -" + signal + " " + requireNonNull(processes.get(name)).pid()).start().onExit().join();
+        new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        "kill -" + signal + " "
+                                + requireNonNull(processes.get(name)).pid())
+                .start()
+                .onExit()
+                .join();
     }
 
     @Override
@@ -110,7 +152,10 @@ final class LedgerProcesses implements AutoCloseable {
         public void announce(Bytes card) {
             try {
                 if (!name.equals(ASKER)) {
-                    Files.move(Files.write(folder.resolve("draft-" + name), card.toArray()), folder.resolve("card-" + name), StandardCopyOption.ATOMIC_MOVE);
+                    Files.move(
+                            Files.write(folder.resolve("draft-" + name), card.toArray()),
+                            folder.resolve("card-" + name),
+                            StandardCopyOption.ATOMIC_MOVE);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -122,7 +167,8 @@ final class LedgerProcesses implements AutoCloseable {
             try {
                 List<Announced> agents = new ArrayList<>();
                 for (Path file : FramedFiles.list(folder, "card-")) {
-                    agents.add(new Announced(file.toFile().getName().substring(5), true, Bytes.of(Files.readAllBytes(file))));
+                    agents.add(new Announced(
+                            file.toFile().getName().substring(5), true, Bytes.of(Files.readAllBytes(file))));
                 }
                 return agents;
             } catch (IOException e) {

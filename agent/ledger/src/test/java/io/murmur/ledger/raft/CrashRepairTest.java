@@ -1,5 +1,8 @@
 package io.murmur.ledger.raft;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -9,14 +12,13 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class CrashRepairTest {
 
     /** Returns a segment as Ratis writes it. */
     private static byte[] segment(Path file, int entries) throws IOException {
-        try (var out = new SegmentedRaftLogOutputStream(file.toFile(), false, 4096, 4096, ByteBuffer.allocateDirect(4096))) {
+        try (var out =
+                new SegmentedRaftLogOutputStream(file.toFile(), false, 4096, 4096, ByteBuffer.allocateDirect(4096))) {
             for (int i = 1; i <= entries; i++) {
                 out.write(LogEntryProto.newBuilder().setTerm(1).setIndex(i).build());
             }

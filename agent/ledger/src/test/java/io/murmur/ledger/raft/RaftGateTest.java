@@ -1,5 +1,8 @@
 package io.murmur.ledger.raft;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.state.ShardState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,26 +17,31 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RaftGateTest {
     private final RaftGroupId group = RaftGroupId.randomId();
-    private final ShardMachine machine =
-            new ShardMachine(new ShardSeat(0, 5, 100), Path.of("unused"), pieces -> new ShardState(List.of(), 1, pieces), _ -> {});
+    private final ShardMachine machine = new ShardMachine(
+            new ShardSeat(0, 5, 100), Path.of("unused"), pieces -> new ShardState(List.of(), 1, pieces), _ -> {});
     private final RaftGate gate = new RaftGate(RaftPeerId.valueOf("a~new"), Map.of(group, machine));
 
     private RaftRpcRequestProto.Builder to(String id) {
-        return RaftRpcRequestProto.newBuilder().setReplyId(ByteString.copyFromUtf8(id)).setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group));
+        return RaftRpcRequestProto.newBuilder()
+                .setReplyId(ByteString.copyFromUtf8(id))
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group));
     }
 
     private boolean appends(String id, long term) {
-        return gate.admits(AppendEntriesRequestProto.newBuilder().setServerRequest(to(id)).setLeaderTerm(term).build());
+        return gate.admits(AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(to(id))
+                .setLeaderTerm(term)
+                .build());
     }
 
     private boolean votes(String id, long term, long index) {
-        return gate.admits(RequestVoteRequestProto.newBuilder().setServerRequest(to(id))
-                .setCandidateLastEntry(TermIndex.valueOf(term, index).toProto()).build());
+        return gate.admits(RequestVoteRequestProto.newBuilder()
+                .setServerRequest(to(id))
+                .setCandidateLastEntry(TermIndex.valueOf(term, index).toProto())
+                .build());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.murmur.ledger.request;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.link.PeerReply;
@@ -17,7 +19,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 @Timeout(60)
 class ShardLaneTest {
@@ -40,11 +41,18 @@ class ShardLaneTest {
         AtomicInteger attempts = new AtomicInteger();
         Network network = new Network(parcel -> {
             int attempt = attempts.getAndIncrement() % 4;
-            PeerReply reply = attempt % 2 == 0 ? new PeerReply.Declined("no leader") : new PeerReply.Answered(shard.apply(parcel));
-            return attempt == 1 ? CompletableFuture.failedFuture(new IOException()) : CompletableFuture.completedFuture(reply);
+            PeerReply reply = attempt % 2 == 0
+                    ? new PeerReply.Declined("no leader")
+                    : new PeerReply.Answered(shard.apply(parcel));
+            return attempt == 1
+                    ? CompletableFuture.failedFuture(new IOException())
+                    : CompletableFuture.completedFuture(reply);
         });
         ShardLane lane = new ShardLane(0, network, LONG);
-        Stream.generate(() -> lane.submit(ADD, RequestTerms.within(LONG))).limit(2000).toList().forEach(CompletableFuture::join);
+        Stream.generate(() -> lane.submit(ADD, RequestTerms.within(LONG)))
+                .limit(2000)
+                .toList()
+                .forEach(CompletableFuture::join);
         assertEquals(2000, shard.counter("n"));
     }
 
@@ -52,9 +60,13 @@ class ShardLaneTest {
     void onlyAWriteThatWasSentHasAnUnknownOutcomeAndTheQueueIsBounded() {
         ShardLane lane = new ShardLane(0, new Network(_ -> new CompletableFuture<>()), LONG);
         ShardCommand heavy = new ShardCommand.Run(List.of(new LedgerStep.Put("k", Bytes.of(new byte[1 << 18]))));
-        var answers = Stream.generate(() -> lane.submit(heavy, RequestTerms.within(LONG))).limit(200).toList();
+        var answers = Stream.generate(() -> lane.submit(heavy, RequestTerms.within(LONG)))
+                .limit(200)
+                .toList();
         lane.close();
-        var reasons = answers.stream().map(answer -> LedgerException.of(answer.exceptionNow()).reason()).toList();
+        var reasons = answers.stream()
+                .map(answer -> LedgerException.of(answer.exceptionNow()).reason())
+                .toList();
         assertEquals(LedgerException.Reason.OUTCOME_UNKNOWN, reasons.get(0));
         assertEquals(LedgerException.Reason.UNAVAILABLE, reasons.get(1));
         assertEquals(LedgerException.Reason.BUSY, reasons.getLast());

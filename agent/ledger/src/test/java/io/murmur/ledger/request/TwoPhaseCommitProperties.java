@@ -1,5 +1,8 @@
 package io.murmur.ledger.request;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerResult;
 import io.murmur.ledger.api.LedgerStep;
@@ -20,8 +23,6 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Transactions on real shards, while commands are reordered and lost, agents die, and leaders recover too early. */
 class TwoPhaseCommitProperties {
@@ -43,25 +44,35 @@ class TwoPhaseCommitProperties {
         long sum = world.counter("a");
         KEYS.forEach(key -> assertEquals(sum, world.counter(key)));
         for (int i = 0; i < writes.size(); i++) {
-            Set<Long> allowed = writes.get(i).handle(TwoPhaseCommitProperties::allowed).getNow(Set.of(0L, 1L));
+            Set<Long> allowed =
+                    writes.get(i).handle(TwoPhaseCommitProperties::allowed).getNow(Set.of(0L, 1L));
             assertTrue(allowed.contains((sum >> (2 * i)) & 3), "transaction " + i);
         }
-        reads.stream().filter(read -> read.state() == Future.State.SUCCESS)
-                .forEach(read -> assertEquals(1, read.join().values().stream().map(LedgerValue::value).distinct().count()));
+        reads.stream()
+                .filter(read -> read.state() == Future.State.SUCCESS)
+                .forEach(read -> assertEquals(
+                        1,
+                        read.join().values().stream()
+                                .map(LedgerValue::value)
+                                .distinct()
+                                .count()));
     }
 
     private static Set<Long> allowed(LedgerResult result, @Nullable Throwable failure) {
         if (failure == null) {
             return Set.of(result.committed() ? 1L : 0L);
         }
-        return LedgerException.of(failure).reason() == LedgerException.Reason.OUTCOME_UNKNOWN ? Set.of(0L, 1L) : Set.of(0L);
+        return LedgerException.of(failure).reason() == LedgerException.Reason.OUTCOME_UNKNOWN
+                ? Set.of(0L, 1L)
+                : Set.of(0L);
     }
 
     private static final class Shards implements ShardCalls {
         private record Sent(int shard, ShardCommand command, CompletableFuture<ShardAnswer> answer) {}
 
         private final Random random;
-        private final List<SteppedShard> shards = Stream.generate(() -> new SteppedShard(1 << 20)).limit(3).toList();
+        private final List<SteppedShard> shards =
+                Stream.generate(() -> new SteppedShard(1 << 20)).limit(3).toList();
         private final List<Sent> underWay = new ArrayList<>();
 
         Shards(Random random) {
@@ -69,7 +80,9 @@ class TwoPhaseCommitProperties {
         }
 
         CompletableFuture<LedgerResult> start(Function<String, LedgerStep> step) {
-            return new TwoPhaseCommit(this, 3, KEYS.stream().map(step).toList(), new RequestTerms(0, ""), random::nextLong).run();
+            return new TwoPhaseCommit(
+                            this, 3, KEYS.stream().map(step).toList(), new RequestTerms(0, ""), random::nextLong)
+                    .run();
         }
 
         @Override
@@ -109,7 +122,12 @@ class TwoPhaseCommitProperties {
         }
 
         void settle() {
-            for (int i = 0; !underWay.isEmpty() || shards.stream().anyMatch(shard -> !shard.state.transactions().isEmpty()); i++) {
+            for (int i = 0;
+                    !underWay.isEmpty()
+                            || shards.stream()
+                                    .anyMatch(
+                                            shard -> !shard.state.transactions().isEmpty());
+                    i++) {
                 assertTrue(i < 100_000, "a transaction stays open");
                 step();
             }

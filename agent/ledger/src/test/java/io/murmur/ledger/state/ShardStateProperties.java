@@ -1,5 +1,9 @@
 package io.murmur.ledger.state;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.api.LedgerProof;
 import io.murmur.ledger.api.LedgerSession;
@@ -14,9 +18,6 @@ import java.util.Map;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ShardStateProperties {
 
@@ -29,13 +30,23 @@ class ShardStateProperties {
         for (int i = 0; i < 150; i++) {
             Parcel parcel = new Parcel(random.nextInt(3), i, List.of(command(random, plain, i)), List.of());
             sent.add(parcel);
-            long term = 1 + i / 50;
-            var expected = plain.apply(new LogBatch(i, term, 100L * i, List.of(parcel)), term).getFirst();
-            var repeated = new LogBatch(i, term, 100L * i, List.of(parcel, sent.get(random.nextInt(sent.size())), parcel));
-            assertEquals(expected, shaken.apply(LogBatch.FORMAT.decode(LogBatch.FORMAT.encode(repeated)), term).getLast());
+            long term = 1L + i / 50;
+            var expected = plain.apply(new LogBatch(i, term, 100L * i, List.of(parcel)), term)
+                    .getFirst();
+            var repeated =
+                    new LogBatch(i, term, 100L * i, List.of(parcel, sent.get(random.nextInt(sent.size())), parcel));
+            assertEquals(
+                    expected,
+                    shaken.apply(LogBatch.FORMAT.decode(LogBatch.FORMAT.encode(repeated)), term)
+                            .getLast());
             if (random.nextInt(20) == 0) {
-                shaken = new ShardState(List.of(), 600,
-                        shaken.snapshot().stream().map(SnapshotPiece.FORMAT::encode).map(SnapshotPiece.FORMAT::decode).toList());
+                shaken = new ShardState(
+                        List.of(),
+                        600,
+                        shaken.snapshot().stream()
+                                .map(SnapshotPiece.FORMAT::encode)
+                                .map(SnapshotPiece.FORMAT::decode)
+                                .toList());
             }
         }
         assertEquals(plain.snapshot(), shaken.snapshot());
@@ -50,7 +61,9 @@ class ShardStateProperties {
         for (int i = 0; i < 300; i++) {
             shard.apply(command(random, shard.state, i));
             shard.pass(random.nextInt(200));
-            List<LedgerLock.Holder> holders = ((ShardAnswer.Locked) shard.apply(new ShardCommand.ReadLock("l"))).lock().holders();
+            List<LedgerLock.Holder> holders = ((ShardAnswer.Locked) shard.apply(new ShardCommand.ReadLock("l")))
+                    .lock()
+                    .holders();
             assertTrue(holders.size() <= 2);
             for (LedgerLock.Holder holder : holders) {
                 assertTrue(before.contains(holder) || holder.token() > highest);
@@ -82,7 +95,8 @@ class ShardStateProperties {
             long version = proof.value().version();
             assertEquals(value, proof.value().value());
             assertTrue(KeyTree.verifies(proof));
-            for (LedgerValue other : List.of(new LedgerValue(key, value, version + 1), new LedgerValue(key, Bytes.of(new byte[2]), version))) {
+            for (LedgerValue other : List.of(
+                    new LedgerValue(key, value, version + 1), new LedgerValue(key, Bytes.of(new byte[2]), version))) {
                 assertFalse(KeyTree.verifies(new LedgerProof(proof.root(), other, proof.path())));
             }
             assertFalse(KeyTree.verifies(new KeyTree("l", 1 - Sharding.shardOf(key, 2), 2).prove(key)));
@@ -98,8 +112,10 @@ class ShardStateProperties {
     }
 
     private static ShardCommand command(Random random, ShardState state, long id) {
-        long session = any(random, state.sessions().stream().map(LedgerSession::id).toList());
-        long transaction = any(random, state.transactions().stream().map(OpenTransaction::id).toList());
+        long session =
+                any(random, state.sessions().stream().map(LedgerSession::id).toList());
+        long transaction = any(
+                random, state.transactions().stream().map(OpenTransaction::id).toList());
         return switch (random.nextInt(14)) {
             case 0 -> new ShardCommand.Prepare(id, List.of(0, 1), List.of(step(random)));
             case 1 -> new ShardCommand.Decide(transaction, random.nextBoolean());

@@ -1,5 +1,11 @@
 package io.murmur.ledger.state;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerStep;
@@ -7,11 +13,6 @@ import io.murmur.protocol.wire.Bytes;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ShardStateTest {
     private final SteppedShard shard = new SteppedShard(1000);
@@ -52,7 +53,9 @@ class ShardStateTest {
         shard.run(put("a", 300));
         shard.apply(new ShardCommand.Prepare(1, List.of(0, 1), List.of(put("b", 300))));
         ShardAnswer answer = shard.apply(new ShardCommand.Run(List.of(put("c", 300))));
-        assertEquals(LedgerException.Reason.FULL, assertInstanceOf(ShardAnswer.Failed.class, answer).reason());
+        assertEquals(
+                LedgerException.Reason.FULL,
+                assertInstanceOf(ShardAnswer.Failed.class, answer).reason());
         assertTrue(shard.run(new LedgerStep.Delete("a"), put("c", 300)).committed());
     }
 
@@ -73,7 +76,10 @@ class ShardStateTest {
         tree.advance(large.state.deltaSince(0));
         large.run(new LedgerStep.Delete("gone"));
         IntStream.range(0, 70).forEach(_ -> large.run(put("a", LedgerLimits.VALUE_BYTES_MAX)));
-        assertEquals(LedgerException.Reason.COMPACTED, assertThrows(LedgerException.class, () -> large.state.changes("", 1)).reason());
+        assertEquals(
+                LedgerException.Reason.COMPACTED,
+                assertThrows(LedgerException.class, () -> large.state.changes("", 1))
+                        .reason());
         tree.advance(large.state.deltaSince(tree.position()));
         assertFalse(tree.prove("gone").value().exists());
     }

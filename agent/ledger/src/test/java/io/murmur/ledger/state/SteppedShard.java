@@ -1,12 +1,13 @@
 package io.murmur.ledger.state;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.LedgerResult;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.protocol.wire.Bytes;
 import java.time.Duration;
 import java.util.List;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A shard whose log and time are in the hands of a test. */
 public final class SteppedShard {
@@ -32,7 +33,8 @@ public final class SteppedShard {
     }
 
     public long counter(String key) {
-        return Long.parseLong(new String(run(new LedgerStep.Add(key, 0)).last().value().toArray(), UTF_8));
+        return Long.parseLong(
+                new String(run(new LedgerStep.Add(key, 0)).last().value().toArray(), UTF_8));
     }
 
     void pass(long time) {
@@ -41,10 +43,16 @@ public final class SteppedShard {
     }
 
     long open(int seconds) {
-        return ((ShardAnswer.Sessions) apply(new ShardCommand.OpenSession("a", Duration.ofSeconds(seconds)))).sessions().getFirst().id();
+        return ((ShardAnswer.Sessions) apply(new ShardCommand.OpenSession("a", Duration.ofSeconds(seconds))))
+                .sessions()
+                .getFirst()
+                .id();
     }
 
     boolean acquires(long session) {
-        return ((ShardAnswer.Locked) apply(new ShardCommand.Acquire("l", session, 1, Bytes.NONE, true))).lock().token(session).isPresent();
+        return ((ShardAnswer.Locked) apply(new ShardCommand.Acquire("l", session, 1, Bytes.NONE, true)))
+                .lock()
+                .token(session)
+                .isPresent();
     }
 }
