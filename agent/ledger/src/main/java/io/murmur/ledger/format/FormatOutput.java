@@ -36,7 +36,7 @@ final class FormatOutput {
 
     private void reserve(int bytes) {
         if (size + bytes > array.length) {
-            array = Arrays.copyOf(array, Math.max(2 * array.length, size + bytes));
+            array = Arrays.copyOf(array, 2 * (size + bytes));
         }
     }
 }

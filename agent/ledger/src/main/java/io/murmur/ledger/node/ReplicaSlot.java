@@ -32,6 +32,7 @@ final class ReplicaSlot {
     private volatile @Nullable ShardReplica replica;
     private volatile long ledNanos = System.nanoTime();
     private long triedNanos = System.nanoTime() - RESTART_NANOS;
+    private int closings;
     private boolean closed;
 
     ReplicaSlot(NodeContext node, RaftHost host, Charter charter, int shard) {
@@ -85,7 +86,7 @@ final class ReplicaSlot {
                         isLeaderless(),
                         shard,
                         LedgerTrouble.Cause.NO_LEADER,
-                        "no leader: a majority of its members is out of reach");
+                        "no leader is elected; that needs a majority of its members");
         node.troubles()
                 .set(
                         running != null && running.read(ShardState::bytes) > charter.shardBytesMax() / 10 * 9,
@@ -106,6 +107,10 @@ final class ReplicaSlot {
             throw new IOException(running.failure().get());
         } else if (running.isClosed()) {
             triedNanos = System.nanoTime();
+            // A removed member is closed once before it is dismissed, and that is no trouble.
+            if (++closings > 1) {
+                throw new IOException("Raft closes it again and again; the logger org.apache.ratis says why");
+            }
             stop();
         } else if (rested) {
             node.troubles().clear(SOURCE, shard);
@@ -139,6 +144,7 @@ final class ReplicaSlot {
         if (seat.isPresent()) {
             stop();
             node.file().leave(shard);
+            closings = 0;
             node.troubles().clear(SOURCE, shard);
         }
         return new PeerReply.Done();

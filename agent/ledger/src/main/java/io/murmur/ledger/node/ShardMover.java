@@ -114,6 +114,11 @@ final class ShardMover {
 
     private void move(ShardReplica replica, List<LedgerPeer> members, ShardPlacement.Swap swap) throws IOException {
         long began = System.nanoTime();
+        try {
+            replica.prepareTransfer();
+        } catch (IOException _) {
+            // The newcomer can replay the log instead. A disk that stays full is reported by the next compaction.
+        }
         Optional<ShardSeat> now = confirm(replica, members);
         if (now.isEmpty()) {
             return;

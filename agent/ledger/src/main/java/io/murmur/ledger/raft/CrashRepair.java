@@ -17,9 +17,14 @@ final class CrashRepair {
 
     private CrashRepair() {}
 
-    static void repair(Path folder) throws IOException {
+    /** Deletes unfinished snapshots, which may be what has filled the disk. */
+    static void dropDrafts(Path folder) throws IOException {
         FileUtils.deleteFully(folder.resolve("tmp"));
         Files.deleteIfExists(folder.resolve(ShardSnapshots.DRAFT));
+    }
+
+    static void repair(Path folder) throws IOException {
+        dropDrafts(folder);
         // Ratis installs a snapshot by two renames. Between them there is no folder "sm".
         for (Path old : FramedFiles.list(folder, "sm.tmp")) {
             if (Files.exists(folder.resolve("sm"))) {

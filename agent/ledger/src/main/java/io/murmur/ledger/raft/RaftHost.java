@@ -117,6 +117,7 @@ public final class RaftHost implements AutoCloseable {
             require(server.groupManagement(
                     GroupManagementRequest.newRemove(ClientId.randomId(), server.getId(), 0, id, false, false)));
         }
+        CrashRepair.dropDrafts(folder(settings.directory(), charter, shard));
     }
 
     /** Gives up Raft's connection to a member. After a long cut, TCP and gRPC would wait minutes to try it again. */

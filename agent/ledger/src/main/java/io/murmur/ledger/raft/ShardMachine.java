@@ -1,5 +1,6 @@
 package io.murmur.ledger.raft;
 
+import java.util.concurrent.atomic.AtomicLong;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.state.LogBatch;
@@ -19,13 +20,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -34,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Feeds a {@link ShardState} with what Ratis commits, and guards it with its monitor. */
 final class ShardMachine extends BaseStateMachine {
-    private static final long LOG_BYTES_MIN = 16 << 20;
 
     /** What a batch came to. */
     record Outcome(long term, long index, List<List<ShardAnswer>> answers) {}
@@ -43,6 +46,7 @@ final class ShardMachine extends BaseStateMachine {
     private final Consumer<LedgerEvent> events;
     private final ShardSnapshots snapshots;
     private final Map<Long, CompletableFuture<Outcome>> awaited = new ConcurrentHashMap<>();
+    private final AtomicLong toldTerm = new AtomicLong();
     private final ShardSeat seat;
     private volatile @Nullable String failure;
     private volatile @Nullable RaftStorage storage;
@@ -134,16 +138,15 @@ final class ShardMachine extends BaseStateMachine {
         }
     }
 
-    /** Drafts a snapshot if the log has this many entries, or more bytes than the last snapshot. Returns whether. */
-    boolean draftSnapshot(int entries) throws IOException {
+    /** Drafts a snapshot if the log has grown by this many entries or bytes since the last. Returns whether it did. */
+    boolean draftSnapshot(int entries, long bytes) throws IOException {
         TermIndex at;
         List<SnapshotPiece> pieces;
         long covered;
         synchronized (this) {
             at = getLastAppliedTermIndex();
-            boolean due = at.getIndex() - snapshots.index() >= entries
-                    || logBytes > Math.max(LOG_BYTES_MIN, snapshots.bytes());
-            if (!due || loading || midBatch) {
+            boolean due = at.getIndex() - snapshots.index() >= entries || logBytes > bytes;
+            if (!due || loading || midBatch || failure != null) {
                 return false;
             }
             pieces = state.snapshot();
@@ -211,9 +214,21 @@ final class ShardMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
-        if (leader != null) {
-            events.accept(new LedgerEvent.LeaderChanged(
-                    seat.shard(), term.getAsLong(), LedgerPeer.nameOf(leader.toString())));
+        // Ratis tells the same leader again after each pre-vote that failed.
+        long now = term.getAsLong();
+        if (leader != null && toldTerm.getAndSet(now) != now) {
+            events.accept(new LedgerEvent.LeaderChanged(seat.shard(), now, LedgerPeer.nameOf(leader.toString())));
+        }
+    }
+
+    /** Ratis only logs a failure to record the members. Once the log is compacted, a restart would find older ones. */
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+        if (storage instanceof RaftStorageImpl files) {
+            RaftConfiguration recorded = files.readRaftConfiguration();
+            if (recorded == null || recorded.getLogEntryIndex() < index) {
+                failure = "its list of members cannot be written";
+            }
         }
     }
 

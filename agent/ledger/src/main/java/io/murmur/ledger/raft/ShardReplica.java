@@ -29,6 +29,9 @@ public final class ShardReplica {
     /** Other keys may change with every batch. A waiting reader looks at them only this often. */
     private static final long LOOK_NANOS = 5_000_000;
 
+    private static final long LOG_BYTES_MIN = 16 << 20;
+
+    private final Object compacting = new Object();
     private final RaftServer.Division division;
     private final ShardMachine machine;
     private final Consumer<LedgerEvent> events;
@@ -94,10 +97,29 @@ public final class ShardReplica {
         tree = null;
     }
 
-    /** Takes a snapshot if one is due, and drops the log before it. The shard goes on meanwhile. */
+    /** Takes a snapshot if the log has this many entries, or outweighs the last one. The shard goes on meanwhile. */
     public void compact(int entries) throws IOException {
+        synchronized (compacting) {
+            machine.getStateMachineStorage().dropBrokenTransfers();
+            takeSnapshot(
+                    entries,
+                    Math.max(LOG_BYTES_MIN, machine.getStateMachineStorage().bytes()));
+        }
+    }
+
+    /** Takes a snapshot unless the log is short. A newcomer loads a snapshot much faster than it replays a log. */
+    public void prepareTransfer() throws IOException {
+        synchronized (compacting) {
+            takeSnapshot(
+                    Integer.MAX_VALUE,
+                    Math.max(1 << 20, machine.getStateMachineStorage().bytes() / 16));
+        }
+    }
+
+    private void takeSnapshot(int entries, long bytes) throws IOException {
         long began = System.nanoTime();
-        if (division.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING || !machine.draftSnapshot(entries)) {
+        if (division.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING
+                || !machine.draftSnapshot(entries, bytes)) {
             return;
         }
         RaftHost.require(division.getRaftServer()

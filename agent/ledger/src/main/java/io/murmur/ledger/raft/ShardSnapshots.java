@@ -87,7 +87,20 @@ final class ShardSnapshots implements StateMachineStorage {
         }
     }
 
-    /** Deletes what broken transfers have left. */
+    /** Deletes what Ratis has left of transfers, once a later one has begun. */
+    synchronized void dropBrokenTransfers() throws IOException {
+        List<Path> transfers = FramedFiles.list(folder.resolve("tmp"), "");
+        long newest = transfers.stream()
+                .mapToLong(each -> each.toFile().lastModified())
+                .max()
+                .orElse(0);
+        for (Path transfer : transfers) {
+            if (!installing && transfer.toFile().lastModified() < newest) {
+                FileUtils.deleteFully(transfer);
+            }
+        }
+    }
+
     void endInstall() throws IOException {
         FileUtils.deleteFully(folder.resolve("tmp"));
     }

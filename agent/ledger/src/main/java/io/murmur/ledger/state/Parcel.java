@@ -11,7 +11,7 @@ import java.util.List;
 public record Parcel(long sender, long sequence, List<ShardCommand> commands, List<String> traces) {
 
     public int weight() {
-        int weight = 32 + StepRules.TRACE_CHARS_MAX * traces.size();
+        int weight = 32 + 3 * StepRules.TRACE_CHARS_MAX * traces.size();
         for (ShardCommand command : commands) {
             weight += command.weight();
         }

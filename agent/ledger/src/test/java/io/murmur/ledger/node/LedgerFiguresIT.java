@@ -119,7 +119,7 @@ class LedgerFiguresIT {
             cluster.start("a", "b", "c");
             byte[] value = new byte[64 << 10];
             new Random(1).nextBytes(value);
-            int keys = 3200;
+            int keys = 1600;
             for (int first = 0; first < keys; first += 100) {
                 IntStream.range(first, first + 100)
                         .mapToObj(i -> cluster.at("a").put("k" + i, Bytes.of(value)))
@@ -127,7 +127,7 @@ class LedgerFiguresIT {
                         .forEach(CompletableFuture::join);
             }
             double megabytes = keys * (value.length / 1e6);
-            for (int round = 1; round <= 4; round++) {
+            for (int round = 1; round <= 6; round++) {
                 double seconds = replaceFollower(cluster, folder, keys);
                 long began = System.nanoTime();
                 try (OutputStream out = Files.newOutputStream(folder.resolve("plain" + round))) {
@@ -137,12 +137,8 @@ class LedgerFiguresIT {
                     FramedFiles.force(folder.resolve("plain" + round));
                 }
                 System.out.printf(
-                        "round %d: %.0f MB at %.0f MB/s; a plain file at %.0f MB/s; %s%n",
-                        round,
-                        megabytes,
-                        megabytes / seconds,
-                        megabytes / secondsSince(began),
-                        cluster.seen(LedgerEvent.SnapshotInstalled.class));
+                        "round %d: %.0f MB at %.0f MB/s; a plain file at %.0f MB/s%n",
+                        round, megabytes, megabytes / seconds, megabytes / secondsSince(began));
             }
         }
     }
