@@ -927,6 +927,504 @@ paths:
           description: "`full`: There is no room. `not-saved`: The agent's disk fails."
         default:
           $ref: "#/components/responses/Problem"
+  /v1/ledger/{key}:
+    get:
+      operationId: getLedgerByKey
+      summary: "Reads a key of the ledger, or its value alone for `Accept: application/octet-stream`."
+      parameters:
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/deadline"
+      security:
+        - token:
+            - read
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LedgerKey"
+            application/octet-stream: {}
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`not-found`: There is nothing here. `no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      operationId: putLedgerByKey
+      summary: "Writes the body to a key of the ledger. A condition is one version to match, or `If-None-Match: *`."
+      parameters:
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/deadline"
+        - $ref: "#/components/parameters/If-Match"
+        - $ref: "#/components/parameters/If-None-Match"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
+      security:
+        - token:
+            - write
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LedgerKey"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: The entry is not as required."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: There is no room."
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      operationId: deleteLedgerByKey
+      summary: "Deletes a key of the ledger, and tells the version that it had."
+      parameters:
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/deadline"
+        - $ref: "#/components/parameters/If-Match"
+      security:
+        - token:
+            - write
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LedgerKey"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "412":
+          $ref: "#/components/responses/Problem"
+          description: "`precondition`: The entry is not as required."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: There is no room."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/ledger-proofs/{key}:
+    get:
+      operationId: getLedger-proofsByKey
+      summary: "Proves what is under a key of the ledger, or that nothing is."
+      parameters:
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/deadline"
+      security:
+        - token:
+            - read
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LedgerProof"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`not-running`: The agent does not answer. `no-quorum`: The ledger does not answer."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/ledger:
+    get:
+      operationId: getLedger
+      summary: "Lists keys of the ledger in their order, up to 1,000 a page."
+      parameters:
+        - $ref: "#/components/parameters/prefix"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+        - $ref: "#/components/parameters/deadline"
+      security:
+        - token:
+            - read
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LedgerKeys"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      operationId: postLedger
+      summary: "Takes all steps of a transaction at one moment, or none."
+      parameters:
+        - $ref: "#/components/parameters/deadline"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/Transaction"
+      security:
+        - token:
+            - write
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/TransactionResult"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: There is no room."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/ledger-watch:
+    get:
+      operationId: getLedger-watch
+      summary: "Follows keys of the ledger, as server-sent events."
+      parameters:
+        - $ref: "#/components/parameters/prefix"
+        - $ref: "#/components/parameters/since"
+        - $ref: "#/components/parameters/Last-Event-ID"
+      security:
+        - token:
+            - read
+      responses:
+        "200":
+          description: OK
+          content:
+            text/event-stream:
+              schema:
+                type: string
+              x-events:
+                - event: ready
+                  description: The watch has begun.
+                - event: change
+                  description: "A key was written, or deleted if its version is 0."
+                  data:
+                    $ref: "#/components/schemas/LedgerKey"
+                - event: reset
+                  description: "Changes were missed, and the watch ends: list the keys anew."
+                  data:
+                    $ref: "#/components/schemas/Reset"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "410":
+          $ref: "#/components/responses/Problem"
+          description: "`compacted`: These changes are no longer kept."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches. `contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/ledger-status:
+    get:
+      operationId: getLedger-status
+      summary: "Shows the shards of the ledger, as this agent knows them."
+      security:
+        - token:
+            - read
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LedgerStatus"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/sessions:
+    get:
+      operationId: getSessions
+      summary: Lists the open sessions.
+      parameters:
+        - $ref: "#/components/parameters/deadline"
+      security:
+        - token:
+            - read
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Sessions"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        default:
+          $ref: "#/components/responses/Problem"
+    post:
+      operationId: postSessions
+      summary: "Opens a session. It ends if it is not renewed in time, or if this agent dies."
+      parameters:
+        - $ref: "#/components/parameters/ttl"
+        - $ref: "#/components/parameters/deadline"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
+      security:
+        - token:
+            - write
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Session"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: There is no room."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/sessions/{session}:
+    put:
+      operationId: putSessionsBySession
+      summary: Renews a session.
+      parameters:
+        - $ref: "#/components/parameters/session"
+        - $ref: "#/components/parameters/deadline"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
+      security:
+        - token:
+            - write
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Session"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger. `no-session`: The session has ended."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: There is no room."
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      operationId: deleteSessionsBySession
+      summary: "Ends a session if it is open, and releases its locks."
+      parameters:
+        - $ref: "#/components/parameters/session"
+        - $ref: "#/components/parameters/deadline"
+      security:
+        - token:
+            - write
+      responses:
+        "204":
+          description: No Content
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: There is no room."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/locks/{lock}:
+    get:
+      operationId: getLocksByLock
+      summary: "Shows the holders of a lock, semaphore or leader key."
+      parameters:
+        - $ref: "#/components/parameters/lock"
+        - $ref: "#/components/parameters/deadline"
+      security:
+        - token:
+            - read
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Lock"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        default:
+          $ref: "#/components/responses/Problem"
+    put:
+      operationId: putLocksByLock
+      summary: Takes a lock for a session. The body is a text that others read of the holder.
+      parameters:
+        - $ref: "#/components/parameters/lock"
+        - $ref: "#/components/parameters/session"
+        - $ref: "#/components/parameters/permits"
+        - $ref: "#/components/parameters/wait"
+        - $ref: "#/components/parameters/deadline"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
+      security:
+        - token:
+            - write
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Permit"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger. `no-session`: The session has ended."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`held`: The lock is held."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: There is no room."
+        default:
+          $ref: "#/components/responses/Problem"
+    delete:
+      operationId: deleteLocksByLock
+      summary: Releases a lock if the session holds it.
+      parameters:
+        - $ref: "#/components/parameters/lock"
+        - $ref: "#/components/parameters/session"
+        - $ref: "#/components/parameters/deadline"
+      security:
+        - token:
+            - write
+      responses:
+        "204":
+          description: No Content
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger. `no-session`: The session has ended."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: There is no room."
+        default:
+          $ref: "#/components/responses/Problem"
   /v1/reload:
     post:
       operationId: postReload
@@ -1651,6 +2149,12 @@ components:
         minimum: 1
         maximum: 100
         default: 1
+    deadline:
+      name: deadline
+      in: query
+      description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+      schema:
+        type: string
     health:
       name: health
       in: query
@@ -1694,6 +2198,13 @@ components:
         minimum: 1
         maximum: 10000
         default: 100
+    lock:
+      name: lock
+      in: path
+      required: true
+      description: The name of the lock.
+      schema:
+        type: string
     most:
       name: most
       in: query
@@ -1731,6 +2242,15 @@ components:
           - nearest
           - shuffled
         default: nearest
+    permits:
+      name: permits
+      in: query
+      description: How many sessions may hold the lock. All of them must say the same.
+      schema:
+        type: integer
+        minimum: 1
+        maximum: 256
+        default: 1
     prefix:
       name: prefix
       in: query
@@ -1760,6 +2280,13 @@ components:
       in: path
       required: true
       description: The name of the service.
+      schema:
+        type: string
+    session:
+      name: session
+      in: path
+      required: true
+      description: The id of the session.
       schema:
         type: string
     since:
@@ -2491,6 +3018,130 @@ components:
           type: integer
           format: int64
           description: "when the lease ends unless it is renewed, in milliseconds since the Unix epoch on the agent's clock; absent if the agent may not act"
+    LedgerKey:
+      description: "A key of the ledger, as a request found or left it."
+      type: object
+      required:
+        - key
+        - version
+      properties:
+        key:
+          type: string
+          description: the key
+        version:
+          type: integer
+          format: int64
+          description: grows with every write of the key; 0 if the key is missing
+        value:
+          type: string
+          description: "the value as text; absent if it is not UTF-8, or was not read"
+        valueBase64:
+          type: string
+          description: the value in Base64; present only if it is not UTF-8
+    LedgerKeys:
+      description: A page of keys of the ledger.
+      type: object
+      required:
+        - keys
+        - cursor
+      properties:
+        keys:
+          type: array
+          items:
+            $ref: "#/components/schemas/LedgerKey"
+          description: in their order
+        next:
+          type: string
+          description: the `after` of the next page; absent on the last one
+        cursor:
+          type: string
+          description: the `since` of a watch that misses no later change
+    LedgerProof:
+      description: Everything that a stranger needs to check a key of the ledger.
+      type: object
+      required:
+        - content
+        - ledger
+        - shard
+        - shards
+        - position
+        - shardRoot
+        - path
+        - anchor
+      properties:
+        content:
+          $ref: "#/components/schemas/LedgerKey"
+          description: "the key with its value, or with version 0 if it is missing"
+        ledger:
+          type: string
+          description: the id of the ledger
+        shard:
+          type: integer
+          format: int32
+          description: the shard of the key
+        shards:
+          type: integer
+          format: int32
+          description: the number of shards
+        position:
+          type: integer
+          format: int64
+          description: how many changes the shard had had
+        shardRoot:
+          type: string
+          description: the Merkle root over the shard's keys
+        path:
+          type: string
+          description: "from the key to that root, in Base64"
+        anchor:
+          $ref: "#/components/schemas/Proof"
+          description: proves the gossiped entry that tells that root
+    LedgerStatus:
+      description: What this agent knows of the ledger.
+      type: object
+      required:
+        - ledger
+        - shards
+        - troubles
+      properties:
+        ledger:
+          type: string
+          description: its id; empty until it is founded
+        shards:
+          type: array
+          items:
+            $ref: "#/components/schemas/Shard"
+          description: all of them
+        troubles:
+          type: array
+          items:
+            type: string
+          description: "what is wrong, a line each"
+    Lock:
+      description: "A lock, semaphore or leader key."
+      type: object
+      required:
+        - lock
+        - permits
+        - holders
+        - waiting
+      properties:
+        lock:
+          type: string
+          description: its name
+        permits:
+          type: integer
+          format: int32
+          description: how many sessions may hold it; 0 if it is not in use
+        holders:
+          type: array
+          items:
+            $ref: "#/components/schemas/Permit"
+          description: the sessions that do
+        waiting:
+          type: integer
+          format: int32
+          description: how many sessions wait for it
     Member:
       description: "An agent of the swarm, as this agent knows it."
       type: object
@@ -2650,8 +3301,30 @@ components:
           items:
             $ref: "#/components/schemas/Pattern"
           description: those that last; a pattern ends when it has not been seen for a minute
+    Permit:
+      description: A session's hold on a lock.
+      type: object
+      required:
+        - session
+        - owner
+        - token
+        - value
+      properties:
+        session:
+          type: string
+          description: its id
+        owner:
+          type: string
+          description: the name of the agent that opened the session
+        token:
+          type: integer
+          format: int64
+          description: "the fencing token, which is higher than that of every earlier holder"
+        value:
+          type: string
+          description: "what the holder says of itself, such as its address"
     Problem:
-      description: "The reason for a refusal (RFC 9457). Nothing was changed, unless the problem is about copies or a disk."
+      description: "The reason for a refusal (RFC 9457). Nothing was changed, unless the problem is about copies, a disk or an unknown outcome."
       type: object
       required:
         - type
@@ -2935,6 +3608,35 @@ components:
           items:
             $ref: "#/components/schemas/Service"
           description: in the order of their names
+    Session:
+      description: An open session.
+      type: object
+      required:
+        - session
+        - owner
+        - ttlMillis
+      properties:
+        session:
+          type: string
+          description: its id
+        owner:
+          type: string
+          description: the name of the agent that opened it
+        ttlMillis:
+          type: integer
+          format: int64
+          description: how long it lasts after each renewal
+    Sessions:
+      description: The sessions of the ledger.
+      type: object
+      required:
+        - sessions
+      properties:
+        sessions:
+          type: array
+          items:
+            $ref: "#/components/schemas/Session"
+          description: all open ones
     Setting:
       description: A setting of an agent.
       type: object
@@ -2948,6 +3650,94 @@ components:
         value:
           type: string
           description: in the form of a configuration
+    Shard:
+      description: "A shard. The numbers are those of this agent's replica, and 0 if it has none."
+      type: object
+      required:
+        - shard
+        - part
+        - leader
+        - members
+        - term
+        - commitIndex
+        - appliedIndex
+        - keys
+        - bytes
+        - snapshotBytes
+      properties:
+        shard:
+          type: integer
+          format: int32
+          description: "its number, from 0"
+        part:
+          type: string
+          description: "of this agent: `leader`, `follower`, `candidate`, `joining` or `none`"
+        leader:
+          type: string
+          description: the name of its leader; empty if none is known
+        members:
+          type: array
+          items:
+            type: string
+          description: the names of the agents with a replica
+        term:
+          type: integer
+          format: int64
+          description: of Raft
+        commitIndex:
+          type: integer
+          format: int64
+          description: the last entry of the log that a quorum is known to hold
+        appliedIndex:
+          type: integer
+          format: int64
+          description: the last entry that is applied
+        keys:
+          type: integer
+          format: int64
+          description: "the number of keys, and of records of state machines"
+        bytes:
+          type: integer
+          format: int64
+          description: what counts against `ledger.shardSize`
+        snapshotBytes:
+          type: integer
+          format: int64
+          description: the size of the last snapshot
+    Step:
+      description: One step of a transaction.
+      type: object
+      required:
+        - op
+        - key
+      properties:
+        op:
+          type: string
+          description: "`get`, `put`, `delete`, `add`, `expect` or `call`"
+        key:
+          type: string
+          description: "the key; with `token` the lock, and with `machine` the partition"
+        value:
+          type: string
+          description: "what `put` writes, `expect` compares, or `call` hands to its machine"
+        valueBase64:
+          type: string
+          description: "the same in Base64, instead"
+        version:
+          type: integer
+          format: int64
+          description: "for `expect`: the version that the key must have; 0 if it must be missing"
+        token:
+          type: integer
+          format: int64
+          description: "for `expect`: the fencing token with which the lock must be held"
+        amount:
+          type: integer
+          format: int64
+          description: "for `add`: what is added to the decimal number under the key"
+        machine:
+          type: string
+          description: "for `call`: the name of the state machine"
     Summary:
       description: "Sums over all agents below a group, as its leader knows them."
       type: object
@@ -3024,6 +3814,39 @@ components:
         voters:
           type: string
           description: the text of the file that `murmur ca checkpoint` reads
+    Transaction:
+      description: A transaction of the ledger.
+      type: object
+      required:
+        - steps
+      properties:
+        steps:
+          type: array
+          items:
+            $ref: "#/components/schemas/Step"
+          description: 1 to 128 steps; each sees the effects of those before it
+    TransactionResult:
+      description: How a transaction ended.
+      type: object
+      required:
+        - committed
+        - results
+      properties:
+        committed:
+          type: boolean
+          description: whether all steps were taken; otherwise none was
+        refusedStep:
+          type: integer
+          format: int32
+          description: "the step that refused, counted from 0; absent if committed"
+        reason:
+          type: string
+          description: why it refused; absent if committed
+        results:
+          type: array
+          items:
+            $ref: "#/components/schemas/LedgerKey"
+          description: one for each step if committed; otherwise what the refusing step found
     Tree:
       description: The tree of groups as this agent sees it.
       type: object

@@ -145,6 +145,14 @@
                     <exclude>META-INF/versions/**</exclude>
                   </excludes>
                 </filter>
+                <!-- The packages are for Linux. -->
+                <filter>
+                  <artifact>org.apache.ratis:*</artifact>
+                  <excludes>
+                    <exclude>**/*.dll</exclude>
+                    <exclude>**/*.jnilib</exclude>
+                  </excludes>
+                </filter>
                 <!-- The native library lies beside the runtime's own. -->
                 <filter>
                   <artifact>software.amazon.cryptools:*</artifact>

@@ -40,6 +40,10 @@
     </dependency>
     <dependency>
       <groupId>io.murmur</groupId>
+      <artifactId>murmur-ledger</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.murmur</groupId>
       <artifactId>murmur-telemetry-schema</artifactId>
     </dependency>
     <dependency>

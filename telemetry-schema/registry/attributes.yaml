@@ -358,3 +358,24 @@ attributes:
         - {id: decided, value: decided, brief: "Voters with a quorum chose the same.", stability: development}
         - {id: no_quorum, value: no_quorum, brief: "Its end came before any choice had a quorum.", stability: development}
         - {id: cancelled, value: cancelled, brief: "Its author took it back.", stability: development}
+  - key: murmur.ledger.shard
+    type: int
+    stability: development
+    brief: The number of a shard of the ledger, from 0 to 63.
+    examples: [0]
+  - key: murmur.ledger.index
+    type: int
+    stability: development
+    brief: The place of an entry in the log of a shard.
+    examples: [4711]
+  - key: murmur.ledger.cause
+    stability: development
+    brief: What is wrong with the ledger at an agent.
+    type:
+      members:
+        - {id: not_founded, value: not_founded, brief: "The agent knows no ledger yet.", stability: development}
+        - {id: other_ledger, value: other_ledger, brief: "An agent of the swarm belongs to another ledger.", stability: development}
+        - {id: no_leader, value: no_leader, brief: "A replica knows no leader.", stability: development}
+        - {id: degraded, value: degraded, brief: "A member of a shard does not answer its leader.", stability: development}
+        - {id: storage, value: storage, brief: "A replica cannot write to its disk.", stability: development}
+        - {id: nearly_full, value: nearly_full, brief: "A shard holds nine tenths of what it may.", stability: development}

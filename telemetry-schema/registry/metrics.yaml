@@ -581,3 +581,148 @@ metrics:
     unit: "{voter}"
     annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {}}}
     entity_associations: [murmur.agent]
+  - name: murmur.ledger.leader
+    stability: development
+    requirement_level: recommended
+    brief: "Whether the agent leads the shard, 1, or only holds a replica, 0."
+    instrument: gauge
+    unit: "{leader}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.term
+    stability: development
+    requirement_level: recommended
+    brief: "The Raft term of the agent's replica."
+    instrument: gauge
+    unit: "{term}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.commit.index
+    stability: development
+    requirement_level: recommended
+    brief: "The last entry of the log that the replica knows to be committed."
+    instrument: gauge
+    unit: "{entry}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.applied.index
+    stability: development
+    requirement_level: recommended
+    brief: "The last entry of the log that the replica has applied."
+    instrument: gauge
+    unit: "{entry}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.usage
+    stability: development
+    requirement_level: recommended
+    brief: "Bytes that the replica holds."
+    instrument: gauge
+    unit: "By"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.snapshot.size
+    stability: development
+    requirement_level: recommended
+    brief: "Size of the replica's last snapshot."
+    instrument: gauge
+    unit: "By"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.sessions
+    stability: development
+    requirement_level: recommended
+    brief: "Number of open sessions that the replica holds."
+    instrument: gauge
+    unit: "{session}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.open_transactions
+    stability: development
+    requirement_level: recommended
+    brief: "Number of transactions across shards that have not ended at the replica."
+    instrument: gauge
+    unit: "{transaction}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.troubles
+    stability: development
+    requirement_level: recommended
+    brief: "Whether the agent's ledger is in a trouble, 1, or not, 0."
+    instrument: gauge
+    unit: "{trouble}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.cause]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.cause
+        requirement_level: required
+  - name: murmur.ledger.leader_changes
+    stability: development
+    requirement_level: recommended
+    brief: "Number of new leaders that the replica learnt of."
+    instrument: counter
+    unit: "{change}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.moves
+    stability: development
+    requirement_level: recommended
+    brief: "Number of replicas that the agent, as the leader, gave to another agent."
+    instrument: counter
+    unit: "{replica}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.commit.duration
+    stability: development
+    requirement_level: recommended
+    brief: "Duration of the replication of a batch, at its leader."
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {by: [murmur.ledger.shard], bounds: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.1, 0.25, 1, 5]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - name: murmur.ledger.request.duration
+    stability: development
+    requirement_level: recommended
+    brief: "Duration of requests to the ledger at the agent that was asked, except those that take a lock."
+    instrument: histogram
+    unit: "s"
+    annotations: {code_generation: {metric_value_type: double}, murmur: {basic: {by: [error.type], bounds: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.1, 0.25, 1, 5]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: error.type
+        requirement_level:
+          conditionally_required: If the request failed.
+        examples: ["unavailable", "outcome_unknown"]

@@ -281,3 +281,27 @@ spans:
         requirement_level: required
       - ref: murmur.question.outcome
         requirement_level: required
+  - type: murmur.ledger.replicate.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "The leader of a shard brought a request to a quorum; a child of the request's span."
+    name: {note: "replicate"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.index
+        requirement_level: required
+      - ref: murmur.ledger.shard
+        requirement_level: required
+  - type: murmur.ledger.apply.internal
+    kind: internal
+    stability: development
+    requirement_level: recommended
+    brief: "A replica of a shard applied a request; a child of the request's span."
+    name: {note: "apply"}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.index
+        requirement_level: required
+      - ref: murmur.ledger.shard
+        requirement_level: required

@@ -195,6 +195,62 @@ groups:
         annotations:
           summary: "The passport of agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) holds for {{ $value | humanizeDuration }} more."
           description: "Have the authority make a new one, `murmur ca issue NAME.request`, and put it in the place of the old one (`security.passport`). With 0s the agent has none that is valid, and `./murmur health` says why."
+      - alert: MurmurLedgerHasNoLeader
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_ledger_troubles{murmur_ledger_cause=\"no_leader\"}) > 0"
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A shard of the ledger has no leader that agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) knows. Its keys cannot be read or written there."
+          description: "`./murmur ledger status` names the shard's members. More than half of them must run, and reach each other at `ledger.bind`."
+      - alert: MurmurLedgerDiskFails
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_ledger_troubles{murmur_ledger_cause=\"storage\"}) > 0"
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A replica of the ledger at agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot write to its disk."
+          description: "Make room in `store.dataDir`, or mend the disk. The replica tries again by itself."
+      - alert: MurmurLedgerLacksMember
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_ledger_troubles{murmur_ledger_cause=\"degraded\"}) > 0"
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A shard that agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) leads lacks a member, so it bears fewer failures."
+          description: "`./murmur ledger status` there names the member. Start it again, or add an agent with `ledger.bind` to take its place."
+      - alert: MurmurLedgerNearlyFull
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_ledger_troubles{murmur_ledger_cause=\"nearly_full\"}) > 0"
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A shard at agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) holds nine tenths of what it may."
+          description: "Delete keys. A full shard refuses writes that need more room."
+      - alert: MurmurLedgerNotFounded
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_ledger_troubles{murmur_ledger_cause=\"not_founded\"}) > 0"
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) knows no ledger."
+          description: "All agents of `ledger.founders` must run in one swarm, with the same founders, shards, replicas and size."
+      - alert: MurmurLedgerFoundedTwice
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_ledger_troubles{murmur_ledger_cause=\"other_ledger\"}) > 0"
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) sees two ledgers in its swarm. Their keys and locks know nothing of each other."
+          description: "`./murmur ledger status` shows the ledger of each agent. Stop the agents of the wrong one, and start them without `ledger.founders` and without their folder `ledger`."
+      - alert: MurmurLedgerLeadersChange
+        expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (increase(murmur_ledger_leader_changes_total[10m])) > 5"
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A shard at agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) had more than five leaders in ten minutes. Requests wait during each election."
+          description: "Look for slow disks, busy machines and lost packets, or raise `ledger.electionTimeout`."
       - alert: MurmurApiErrors
         expr: "sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(http_server_request_duration_seconds_count{error_type=~\"5..\"}[5m])) / sum by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (rate(http_server_request_duration_seconds_count[5m])) > 0.05"
         for: 5m

@@ -314,6 +314,96 @@ params:
             - {title: How long voters take to agree, kind: timeseries, width: 12, unit: s, nothing: No voters known, queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: half}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.decision.duration_bucket{AGENTS}NOW)))', legend: "99 %"}]}
             - {title: Messages that changed nothing, kind: timeseries, width: 12, nothing: No voters known, queries: [{expr: 'sum by (error.type) (increase(murmur.decision.refusals{AGENTS}NOW))', legend: "{{error_type}}"}]}
 
+    - uid: murmur-ledger
+      file: ledger
+      title: Murmur / Ledger
+      description: Whether every shard has a leader, how fast it commits, and how much it holds.
+      rows:
+        - title: Requests
+          panels:
+            - title: Requests
+              description: "All requests to the ledger, and those that failed."
+              kind: timeseries
+              width: 8
+              unit: reqps
+              nothing: No ledger known
+              queries: [{expr: 'sum(rate(murmur.ledger.request.duration_count{AGENTS}NOW))', legend: "all"}, {expr: 'sum by (error.type) (rate(murmur.ledger.request.duration_count{AGENTS, error.type=~".+"}NOW))', legend: "{{error_type}}"}]
+            - title: How long requests take
+              kind: timeseries
+              width: 8
+              unit: s
+              nothing: No ledger known
+              queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.ledger.request.duration_bucket{AGENTS}NOW)))', legend: "half"}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.ledger.request.duration_bucket{AGENTS}NOW)))', legend: "99 %"}]
+            - title: How long replication takes
+              kind: timeseries
+              width: 8
+              unit: s
+              nothing: No ledger known
+              queries: [{expr: 'histogram_quantile(0.5, sum by (le) (rate(murmur.ledger.commit.duration_bucket{AGENTS}NOW)))', legend: "half"}, {expr: 'histogram_quantile(0.99, sum by (le) (rate(murmur.ledger.commit.duration_bucket{AGENTS}NOW)))', legend: "99 %"}]
+        - title: Raft
+          panels:
+            - title: Leaders
+              description: "A shard without a leader answers nothing."
+              kind: timeseries
+              width: 8
+              nothing: No ledger known
+              queries: [{expr: 'sum by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.leader{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
+            - title: Term
+              kind: timeseries
+              width: 8
+              nothing: No ledger known
+              queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.term{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
+            - title: Leader changes
+              kind: timeseries
+              width: 8
+              nothing: No ledger known
+              queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (increase(murmur.ledger.leader_changes{AGENTS}NOW))', legend: "shard {{murmur_ledger_shard}}"}]
+            - title: Commit index
+              kind: timeseries
+              width: 8
+              nothing: No ledger known
+              queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.commit.index{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
+            - title: Committed and not applied
+              description: "Entries at the replica that has the most of them."
+              kind: timeseries
+              width: 8
+              nothing: No ledger known
+              queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.commit.index{AGENTS} - murmur.ledger.applied.index{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
+            - title: Agents in trouble
+              kind: timeseries
+              width: 8
+              nothing: No ledger known
+              queries: [{expr: 'sum by (murmur.ledger.cause) (murmur.ledger.troubles{AGENTS})', legend: "{{murmur_ledger_cause}}"}]
+        - title: State
+          panels:
+            - title: Size of shards
+              kind: timeseries
+              width: 8
+              unit: bytes
+              nothing: No ledger known
+              queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.usage{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
+            - title: Size of snapshots
+              kind: timeseries
+              width: 8
+              unit: bytes
+              nothing: No ledger known
+              queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.snapshot.size{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
+            - title: Replicas moved
+              kind: timeseries
+              width: 8
+              nothing: No ledger known
+              queries: [{expr: 'sum by (murmur.swarm.name, murmur.ledger.shard) (increase(murmur.ledger.moves{AGENTS}NOW))', legend: "shard {{murmur_ledger_shard}}"}]
+            - title: Sessions
+              kind: timeseries
+              width: 8
+              nothing: No ledger known
+              queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.sessions{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
+            - title: Open transactions
+              kind: timeseries
+              width: 8
+              nothing: No ledger known
+              queries: [{expr: 'max by (murmur.swarm.name, murmur.ledger.shard) (murmur.ledger.open_transactions{AGENTS})', legend: "shard {{murmur_ledger_shard}}"}]
+
     - uid: murmur-process
       file: process
       title: Murmur / Process

@@ -243,6 +243,56 @@ params:
       description: "Have the authority make a new one, `murmur ca issue NAME.request`, and put it in the place of the old one (`security.passport`). With 0s the agent has none that is valid, and `./murmur health` says why."
       more: "The agent takes the new file by itself, within seconds. See [renewing and revoking](voting.md#renewing-and-revoking)."
 
+    # Agents without ledger.bind have no series of the ledger.
+    - alert: MurmurLedgerHasNoLeader
+      expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="no_leader"}) > 0
+      for: 1m
+      severity: critical
+      summary: "A shard of the ledger has no leader that agent AGENT knows. Its keys cannot be read or written there."
+      description: "`./murmur ledger status` names the shard's members. More than half of them must run, and reach each other at `ledger.bind`."
+
+    - alert: MurmurLedgerDiskFails
+      expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="storage"}) > 0
+      for: 1m
+      severity: critical
+      summary: "A replica of the ledger at agent AGENT cannot write to its disk."
+      description: "Make room in `store.dataDir`, or mend the disk. The replica tries again by itself."
+
+    - alert: MurmurLedgerLacksMember
+      expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="degraded"}) > 0
+      for: 5m
+      severity: warning
+      summary: "A shard that agent AGENT leads lacks a member, so it bears fewer failures."
+      description: "`./murmur ledger status` there names the member. Start it again, or add an agent with `ledger.bind` to take its place."
+
+    - alert: MurmurLedgerNearlyFull
+      expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="nearly_full"}) > 0
+      for: 5m
+      severity: warning
+      summary: "A shard at agent AGENT holds nine tenths of what it may."
+      description: "Delete keys. A full shard refuses writes that need more room."
+
+    - alert: MurmurLedgerNotFounded
+      expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="not_founded"}) > 0
+      for: 5m
+      severity: warning
+      summary: "Agent AGENT knows no ledger."
+      description: "All agents of `ledger.founders` must run in one swarm, with the same founders, shards, replicas and size."
+
+    - alert: MurmurLedgerFoundedTwice
+      expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="other_ledger"}) > 0
+      for: 1m
+      severity: critical
+      summary: "Agent AGENT sees two ledgers in its swarm. Their keys and locks know nothing of each other."
+      description: "`./murmur ledger status` shows the ledger of each agent. Stop the agents of the wrong one, and start them without `ledger.founders` and without their folder `ledger`."
+
+    - alert: MurmurLedgerLeadersChange
+      expr: max by (AGENT) (increase(murmur.ledger.leader_changes[10m])) > 5
+      for: 1m
+      severity: warning
+      summary: "A shard at agent AGENT had more than five leaders in ten minutes. Requests wait during each election."
+      description: "Look for slow disks, busy machines and lost packets, or raise `ledger.electionTimeout`."
+
     - alert: MurmurApiErrors
       expr: sum by (AGENT) (rate(http.server.request.duration_count{error.type=~"5.."}[5m])) / sum by (AGENT) (rate(http.server.request.duration_count[5m])) > 0.05
       for: 5m

@@ -26,6 +26,7 @@ public record Config(
         ServiceKnobs services,
         DnsKnobs dns,
         Store store,
+        LedgerKnobs ledger,
         Log log,
         EventKnobs events,
         TelemetryKnobs telemetry) {
@@ -47,6 +48,7 @@ public record Config(
         Check.that(
                 !services.metrics() || !telemetry.prometheus().isEmpty(),
                 "services.metrics needs telemetry.prometheus: the place that it is about");
+        Check.that(!ledger.enabled() || !store.dataDir.isEmpty(), "ledger.bind needs store.dataDir: the ledger is kept there");
     }
 
     /** The defaults, which suit a local network. */
@@ -82,6 +84,7 @@ public record Config(
             ServiceKnobs.DEFAULT,
             DnsKnobs.DEFAULT,
             new Store("", Span.parse("200ms"), Sync.INTERVAL, WhenFailed.ACCEPT),
+            LedgerKnobs.DEFAULT,
             new Log(LogFormat.PLAIN, LogLevel.INFO),
             EventKnobs.DEFAULT,
             TelemetryKnobs.DEFAULT);

@@ -177,6 +177,7 @@ class TelemetryTest {
             TreeSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             DecisionSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
             exerciseHost(telemetry);
+            LedgerSignalsTest.exercise(live, true);
             live.check(new AgentResource(AGENT, "cup", "kitchen", "1").resource());
 
             assertEquals(List.of(), live.coverage().missing());

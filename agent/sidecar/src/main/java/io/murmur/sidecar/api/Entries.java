@@ -197,7 +197,7 @@ final class Entries {
         return held != null && view.ends().hide(held) ? proof.over() : proof;
     }
 
-    private static ProofDocument prove(State state, byte[] key, Scope scope, Scope under) {
+    static ProofDocument prove(State state, byte[] key, Scope scope, Scope under) {
         Hasher hasher = new Hasher();
         Hash place = scope.place(key, hasher);
         Proof proof = state.prove(place, under, hasher);

@@ -3,7 +3,7 @@ package io.murmur.sidecar.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason for a refusal (RFC 9457). Nothing was changed, unless the problem is about copies or a disk.
+ * The reason for a refusal (RFC 9457). Nothing was changed, unless the problem is about copies, a disk or an unknown outcome.
  *
  * @param type names the kind of problem: {@code urn:murmur:problem:} and one of the kinds
  * @param title what is wrong, the same for all problems of a kind

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api;
 
+import io.murmur.sidecar.ledger.LedgerHost;
 import static io.murmur.sidecar.api.Parameter.AFTER;
 import static io.murmur.sidecar.api.Parameter.COPIES;
 import static io.murmur.sidecar.api.Parameter.IF_MATCH;
@@ -105,7 +106,8 @@ final class Routes {
         this.version = version;
     }
 
-    RouteTable table() {
+    /** @param ledger null at an agent without the ledger */
+    RouteTable table(@Nullable LedgerHost ledger) {
         List<Route> routes = new ArrayList<>();
         routes.addAll(ofEntries());
         routes.addAll(new BatchRequests(node, entries, keys).routes(WRITING));
@@ -113,6 +115,7 @@ final class Routes {
         routes.addAll(ofMembers());
         routes.addAll(ofLeaders());
         routes.addAll(new DecisionRoutes(polls, voters, new Revocations(node, entries)).all(WRITING));
+        routes.addAll(new LedgerRoutes(node, ledger).all());
         routes.addAll(new OperationRoutes(operations).all());
         TagRule tags = new TagRule(operations.services());
         routes.addAll(EventRoutes.of(node, entries, counts, watches, tags).all(WRITING));

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api;
 
+import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.sidecar.node.Node;
@@ -32,19 +33,20 @@ public final class Servers implements AutoCloseable {
     /**
      * Starts the servers.
      *
+     * @param ledger null at an agent without the ledger
      * @param signals watches the requests; null where the agent tells nobody
      * @throws IllegalArgumentException if the API would be exposed without being meant to, an address is taken, or a file that
      *     says who may use it has a fault
      * @throws UnknownHostException if an address to bind is not known
      */
     public static Servers start(
-            Node node, Feed feed, Operations operations, String version, @Nullable RequestSignals signals)
+            Node node, Feed feed, Operations operations, @Nullable LedgerHost ledger, String version, @Nullable RequestSignals signals)
             throws UnknownHostException, InterruptedException {
         Config.Api wanted = node.config().api();
         Servers servers = new Servers(wanted, Access.of(wanted, node.troubles()), signals);
         boolean begun = false;
         try {
-            servers.begin(node, feed, operations, version);
+            servers.begin(node, feed, operations, ledger, version);
             begun = true;
             return servers;
         } finally {
@@ -54,7 +56,7 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    private void begin(Node node, Feed feed, Operations operations, String version)
+    private void begin(Node node, Feed feed, Operations operations, @Nullable LedgerHost ledger, String version)
             throws UnknownHostException, InterruptedException {
         if (!wanted.health().isEmpty()) {
             RouteTable routes = new RouteTable(new Health(node).routes(false));
@@ -63,7 +65,7 @@ public final class Servers implements AutoCloseable {
         if (!wanted.enabled() && wanted.socket().isEmpty()) {
             return;
         }
-        RouteTable routes = new Routes(node, feed, operations, version).table();
+        RouteTable routes = new Routes(node, feed, operations, version).table(ledger);
         if (wanted.enabled()) {
             refuseExposed(wanted.bind().resolve());
             api = listen("api.bind", wanted.bind(), service(routes, guard(node), access));

@@ -106,6 +106,10 @@ final class Client {
         return text(good(ask("PUT", path, body, headers, PATIENCE)));
     }
 
+    String put(String path, byte[] body, Duration wait) {
+        return text(good(ask("PUT", path, body, Map.of(), PATIENCE.plus(wait))));
+    }
+
     String delete(String path, Map<String, String> headers) {
         return text(good(ask("DELETE", path, null, headers, PATIENCE)));
     }
@@ -168,7 +172,7 @@ final class Client {
         }
         try {
             Problem problem = Json.read(text(body), Problem.class);
-            return new Failure(Failure.NO, problem.title() + ": " + problem.detail());
+            return new Failure(problem);
         } catch (IllegalArgumentException e) {
             return new Failure(Failure.NO, "the API answered " + status + ", is this a Murmur agent?");
         }

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli;
 
+import io.murmur.sidecar.api.Problem;
+import java.util.stream.Stream;
 /** Ends a command without success, with a message and an exit code. */
 final class Failure extends RuntimeException {
     /** The answer is no. */
@@ -10,10 +12,31 @@ final class Failure extends RuntimeException {
     static final int UNREACHABLE = 3;
 
     private final int code;
+    private final String type;
 
     Failure(int code, String message) {
+        this(code, message, "");
+    }
+
+    /** Makes the failure for an agent's refusal. A ledger without a quorum has not said no, so scripts get another code. */
+    Failure(Problem problem) {
+        this(Stream.of("no-quorum", "outcome-unknown").anyMatch(kind -> type(kind).equals(problem.type())) ? UNREACHABLE : NO,
+                problem.title() + ": " + problem.detail(), problem.type());
+    }
+
+    private Failure(int code, String message, String type) {
         super(message, null, false, false);
         this.code = code;
+        this.type = type;
+    }
+
+    private static String type(String kind) {
+        return "urn:murmur:problem:" + kind;
+    }
+
+    /** Returns whether an agent has answered with this kind of problem. */
+    boolean is(String kind) {
+        return type(kind).equals(type);
     }
 
     int code() {

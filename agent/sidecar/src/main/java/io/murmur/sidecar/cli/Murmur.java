@@ -53,6 +53,8 @@ public final class Murmur implements Runnable {
             TreeCommand.class,
             CountCommand.class,
             LeaderCommand.class,
+            LedgerCommand.class,
+            LockCommand.class,
             ProposeCommand.class,
             VoteCommand.class,
             QuestionsCommand.class,
@@ -127,6 +129,8 @@ public final class Murmur implements Runnable {
             return Failure.NO;
         }
         CommandLine line = line(arguments).setOut(out).setErr(err);
+        // a word such as @file in the command that a lock runs is for that command
+        line.setExpandAtFiles(arguments.length == 0 || !arguments[0].equals("lock"));
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setExecutionExceptionHandler((exception, command, parsed) -> {
             if (exception instanceof Failure failure) {

@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
 /** Runs five agents in this process, with real sockets. They do all that a deployed agent does, but have no disk and no API. */
 @Command(
         name = "demo",
+        subcommands = ExchangeCommand.class,
         description = "Run five real agents on loopback: a write spreads, one dies, a value is proved to a stranger.")
 public final class DemoCommand implements Callable<Integer> {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo", "dan", "eve");

@@ -24,6 +24,8 @@ public enum Trouble {
     TOKENS(true),
     /** The API's certificate ends soon, or its files have a fault. */
     CERTIFICATE(true),
+    /** The ledger is not founded, or a shard lacks a leader, a member or room. Gossip goes on without it. */
+    LEDGER(true),
     /** The record of changes cannot be written. */
     AUDIT(true);
 

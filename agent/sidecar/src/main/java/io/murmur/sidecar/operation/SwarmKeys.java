@@ -60,6 +60,11 @@ public final class SwarmKeys {
      */
     public record Holder(Member member, List<Integer> numbers) {}
 
+    /** Returns the keys that this agent uses now. */
+    public Keyring ring() {
+        return keys.ring();
+    }
+
     // --- what an operator asks for ---------------------------------------------------------------------------------
 
     /** Returns all members that have not left, with the keys that they have. This agent is the first. */

@@ -41,6 +41,10 @@ public final class Preflight {
                             + " use the API, and api.tokens, or it asks nobody who they are");
         }
         access(config.api());
+        if (config.ledger().enabled()) {
+            resolve("ledger.bind", HostPort.parse(config.ledger().bind()));
+            config.ledger().machines().forEach(jar -> refuse(!Files.isReadable(Path.of(jar)), "ledger.machines: cannot read " + jar));
+        }
         if (!config.api().health().isEmpty()) {
             resolve("api.health", HostPort.parse(config.api().health()));
         }

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.run;
 
+import io.murmur.sidecar.ledger.LedgerGossip;
+import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
 import io.murmur.protocol.agent.Agent;
@@ -56,6 +58,7 @@ public final class Sidecar implements AutoCloseable {
     private final EventLoopGroup loop;
     private final Node node;
     private final Servers servers;
+    private final @Nullable LedgerHost ledger;
     private final Operations operations;
     private final @Nullable Signals signals;
     private final @Nullable DnsServer dns;
@@ -67,6 +70,7 @@ public final class Sidecar implements AutoCloseable {
             EventLoopGroup loop,
             Node node,
             Servers servers,
+            @Nullable LedgerHost ledger,
             Operations operations,
             @Nullable Signals signals,
             @Nullable DnsServer dns,
@@ -78,6 +82,7 @@ public final class Sidecar implements AutoCloseable {
         this.loop = loop;
         this.node = node;
         this.servers = servers;
+        this.ledger = ledger;
     }
 
     /**
@@ -105,10 +110,7 @@ public final class Sidecar implements AutoCloseable {
             throws StoreException, UnknownHostException, InterruptedException {
         Preflight.check(config);
         Troubles troubles = new Troubles();
-        HeapShares room = HeapShares.of(config);
-        if (room.isShort(config)) {
-            LOG.log(Logger.Level.INFO, "the configured limits do not all hold: " + room);
-        }
+        HeapShares room = room(config);
         Store store = memory(config, room, troubles);
         EventLoopGroup loop = EventLoops.of(config.transport().sockets(), 1, "murmur-agent");
         Feed feed = new Feed(new SecureRandom().nextLong(), config.api().watchHistory(), room.historyBytes());
@@ -119,6 +121,8 @@ public final class Sidecar implements AutoCloseable {
         Handlers handlers = new Handlers();
         List<Observer> all = new ArrayList<>(observers);
         all.addAll(List.of(feed, contact, fullness, keys, catalogue, handlers));
+        LedgerGossip cards = config.ledger().enabled() ? LedgerGossip.among(all) : null;
+        @Nullable LedgerHost ledger = null;
         @Nullable Signals signals = null;
         @Nullable Node node = null;
         @Nullable DnsServer dns = null;
@@ -132,11 +136,12 @@ public final class Sidecar implements AutoCloseable {
             RequestSignals requests = signals == null ? null : signals.requests();
             Operations operations = Operations.of(node, keyring, source, keys, catalogue, Preflight::check);
             dns = config.dns().bind().isEmpty() ? null : new DnsServer(node, operations.services());
-            Servers servers = Servers.start(node, feed, operations, version, requests);
+            ledger = cards == null ? null : joinLedger(node, cards, operations, signals);
+            Servers servers = Servers.start(node, feed, operations, ledger, version, requests);
             if (signals != null) {
                 signals.begin(node);
             }
-            sidecar = new Sidecar(loop, node, servers, operations, signals, dns, handlers);
+            sidecar = new Sidecar(loop, node, servers, ledger, operations, signals, dns, handlers);
             handlers.begin(node, new TagRule(operations.services()).inbox(node));
             askForPassport(config, store);
             Node started = node;
@@ -147,13 +152,32 @@ public final class Sidecar implements AutoCloseable {
             sidecar.everySecond(operations.services()::look);
             sidecar.everySecond(() -> fullness.look(started.view()));
             sidecar.every(LOOK_SECONDS, servers::look);
+            sidecar.followLedger();
             sidecar.every(CONDITION_SECONDS, new ConditionEntry(node)::look);
             return sidecar;
         } finally {
             // Netty throws a BindException although no signature declares it
             if (sidecar == null) {
-                abandon(node, store, loop, signals, dns);
+                abandon(node, store, loop, signals, dns, ledger);
             }
+        }
+    }
+
+    private static HeapShares room(Config config) {
+        HeapShares room = HeapShares.of(config);
+        if (room.isShort(config)) {
+            LOG.log(Logger.Level.INFO, "the configured limits do not all hold: " + room);
+        }
+        return room;
+    }
+
+    private static LedgerHost joinLedger(Node node, LedgerGossip cards, Operations operations, @Nullable Signals signals) {
+        return new LedgerHost(node, cards, operations.keys()::ring, signals == null ? null : signals.ledger(node.config().telemetry()));
+    }
+
+    private void followLedger() {
+        if (ledger != null) {
+            everySecond(ledger::look);
         }
     }
 
@@ -214,7 +238,10 @@ public final class Sidecar implements AutoCloseable {
     }
 
     private static void abandon(
-            @Nullable Node node, Store store, EventLoopGroup loop, @Nullable Signals signals, @Nullable DnsServer dns) {
+            @Nullable Node node, Store store, EventLoopGroup loop, @Nullable Signals signals, @Nullable DnsServer dns, @Nullable LedgerHost ledger) {
+        if (ledger != null) {
+            ledger.close();
+        }
         if (dns != null) {
             dns.close();
         }
@@ -253,6 +280,11 @@ public final class Sidecar implements AutoCloseable {
         return dns;
     }
 
+    /** Returns the agent's part in the ledger. Null if the configuration does not want one. */
+    public @Nullable LedgerHost ledger() {
+        return ledger;
+    }
+
     /** Leaves the swarm, then stops. */
     public void leave() {
         long patience =
@@ -272,6 +304,9 @@ public final class Sidecar implements AutoCloseable {
     public void close() {
         watch.shutdownNow();
         end("API", servers::close);
+        if (ledger != null) {
+            end("ledger", ledger::close);
+        }
         if (dns != null) {
             end("DNS", dns::close);
         }

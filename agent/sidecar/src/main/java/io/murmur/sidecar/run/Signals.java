@@ -1,5 +1,6 @@
 package io.murmur.sidecar.run;
 
+import io.murmur.telemetry.LedgerSignals;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.TelemetryKnobs;
@@ -113,6 +114,11 @@ final class Signals implements Observer, AutoCloseable {
         return requests;
     }
 
+    /** Makes the signals of the agent's ledger. */
+    LedgerSignals ledger(TelemetryKnobs settings) {
+        return new LedgerSignals(pipeline.openTelemetry(), settings.traces());
+    }
+
     /** Begins to tell what the agent holds and whom it knows. */
     void begin(Node node) {
         telemetry.decides(node.decisions()::view);
@@ -147,6 +153,7 @@ final class Signals implements Observer, AutoCloseable {
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
             case PASSPORT -> null; // the time that is left says it, and only agents with passports pay for that series
+            case LEDGER -> null; // the ledger has a gauge of its own, by cause
             case TOKENS, CERTIFICATE, AUDIT -> AgentTrouble.API;
         };
     }

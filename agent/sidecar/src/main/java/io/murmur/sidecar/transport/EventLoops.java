@@ -16,6 +16,8 @@ import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.internal.logging.InternalLoggerFactory;
+import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.util.concurrent.Executor;
@@ -24,6 +26,8 @@ import java.util.concurrent.ThreadFactory;
 /** Makes event loops and channels for the system interface that a configuration names. */
 public final class EventLoops {
     static {
+        // Netty would find SLF4J, which only the ledger needs, and load it in every agent.
+        InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         // Netty names its channels after a network card. Without a card but loopback it would log a warning.
         String machine = "io.netty.machineId";
         if (System.getProperty(machine) == null) {

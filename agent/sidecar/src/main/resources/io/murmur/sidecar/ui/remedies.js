@@ -11,6 +11,7 @@ export const REMEDIES = {
   passport: ['Have the authority make a new passport, and put it in the place of the old one.', ['health']],
   tokens: ['Mend the file: the agent reads it again by itself.', ['health']],
   certificate: ['Renew the certificate or mend its files: the agent reads them again by itself.', ['health']],
+  ledger: ['See which shard lacks a leader, a member or room.', ['ledger status']],
   audit: ['Make room on the disk, or mend the permissions of the file.', ['health']],
 };
 

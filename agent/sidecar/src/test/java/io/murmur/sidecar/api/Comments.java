@@ -30,6 +30,8 @@ final class Comments {
     private static final List<Path> SOURCES = List.of(
             FOLDER.resolve("Documents.java"),
             FOLDER.resolve("BatchDocuments.java"),
+            FOLDER.resolve("LedgerDocuments.java"),
+            FOLDER.resolve("LockDocuments.java"),
             FOLDER.resolve("TreeDocuments.java"),
             FOLDER.resolve("DecisionDocuments.java"),
             FOLDER.resolve("ChoiceDocuments.java"),

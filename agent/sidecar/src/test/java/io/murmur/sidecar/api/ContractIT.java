@@ -70,13 +70,15 @@ class ContractIT {
                 .replace("{service}", "web")
                 .replace("{tag}", "role")
                 .replace("{id}", "0")
+                .replace("{session}", "0")
+                .replace("{lock}", "0")
                 .replace("{name}", "deploy")
                 .replace("{question}", "0")
                 .replace("{voter}", "0");
         String query = request.equals("DELETE /v1/entries") ? "?prefix=a/" : "";
         HttpRequest.Builder builder = api.request(path + query).method(method, BodyPublishers.ofString(body(request)));
         HttpResponse<String> answer = api.send(builder);
-        boolean isMissing = path.contains("/0") || path.matches("/v1/(questions|voters|epoch|revocations)");
+        boolean isMissing = path.contains("/0") || path.matches("/v1/(questions|voters|epoch|revocations|ledger.*|sessions)");
         boolean hasNoKeyFile = request.equals("POST /v1/keys");
         int status = answer.statusCode() == 204 ? 200 : answer.statusCode(); // some have nothing to say
         assertEquals(isMissing ? 404 : hasNoKeyFile ? 409 : 200, status, () -> request + ": " + answer.body());

@@ -25,7 +25,7 @@ class HttpApiPageTest {
             Operations operations =
                     Operations.of(node, party.keyring(), source, new KeyEntries(), new Catalogue(), config -> {});
             routes = new Routes(node, new Feed(1, 1, 1), operations, "test")
-                    .table()
+                    .table(null)
                     .routes();
         }
     }

@@ -159,6 +159,8 @@ final class OpenApi {
                     case "key" -> "The key. A `/` in it may be written as it is, or as `%2F`.";
                     case "question" -> "The id of the question, or as much of its beginning as no other question has.";
                     case "service" -> "The name of the service.";
+                    case "session" -> "The id of the session.";
+                    case "lock" -> "The name of the lock.";
                     case "tag" -> "The name of the tag.";
                     default -> "The id of the member, as `GET /v1/members` shows it.";
                 },

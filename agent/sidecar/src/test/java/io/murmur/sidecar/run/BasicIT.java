@@ -21,9 +21,9 @@ class BasicIT {
             Pattern.compile("\\b(by|on|group_left|group_right) *\\([^)]*\\)|\"murmur_\\w+\"|ALERTS\\{[^}]*}");
 
     private static final Pattern SERIES = Pattern.compile("(?<![:\\w])(murmur|jvm|otel)_\\w+(\\{[^}]*})?");
-    /** Only told when a member died or a span was lost, or in a swarm with voters or passports. */
+    /** Only told when a member died or a span was lost, or in a swarm with voters, passports or a ledger. */
     private static final Pattern MISHAP =
-            Pattern.compile("murmur_member_dead|error_type|murmur_(agent_voter|decision_|question_|passport_)");
+            Pattern.compile("murmur_member_dead|error_type|murmur_(agent_voter|decision_|question_|passport_|ledger_)");
 
     @TempDir
     private Path folder = Path.of("");

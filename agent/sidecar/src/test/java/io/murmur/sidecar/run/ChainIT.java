@@ -169,6 +169,7 @@ class ChainIT {
     void theDashboardsAskForNothingThatIsCalledOtherwise() throws Exception {
         Set<String> asked = new TreeSet<>();
         Dashboards.panels().forEach(panel -> asked.addAll(panel.metrics()));
+        asked.removeIf(metric -> metric.startsWith("murmur_ledger_")); // these agents have none: see LedgerSwarmIT
         prometheus.program().awaitNone("metrics that are told", () -> {
             Set<String> untold = new TreeSet<>(asked);
             prometheus.get("/api/v1/label/__name__/values").forEach(name -> untold.remove(name.asText()));

@@ -1,0 +1,61 @@
+package io.murmur.sidecar.cli;
+
+import io.murmur.sidecar.api.Documents;
+import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
+import io.murmur.sidecar.api.LedgerDocuments.TransactionResultDocument;
+import java.awt.Shape;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+@Command(name = "ledger", description = "Show the ledger, whose keys never differ between agents, or do one of these:",
+        subcommands = {LedgerPutCommand.class, LedgerGetCommand.class, LedgerCasCommand.class, LedgerDeleteCommand.class,
+            LedgerAddCommand.class, LedgerListCommand.class, LedgerWatchCommand.class, LedgerTransactCommand.class,
+            LedgerHoldersCommand.class, LedgerSessionsCommand.class, LedgerProofCommand.class, LedgerVerifyCommand.class, LedgerStatusCommand.class})
+final class LedgerCommand extends ApiCommand {
+    @Override
+    public Integer call() {
+        return LedgerStatusCommand.show(this);
+    }
+
+    static String path(String key) {
+        return "/v1/ledger/" + Client.escaped(key);
+    }
+
+    static Map<String, String> expecting(@Nullable Long version) {
+        return version == null ? Map.of() : Map.of("If-Match", "\"" + version + "\"");
+    }
+
+    /** Reads a file, or standard input for {@code -}. */
+    static byte[] input(String file) throws IOException {
+        return file.equals("-") ? System.in.readAllBytes() : content(Path.of(file));
+    }
+
+    /** Returns a key for people. */
+    static String words(LedgerKeyDocument key) {
+        if (key.value() != null || key.valueBase64() != null) {
+            return key.key() + " = " + Documents.forPeople(key.bytes());
+        }
+        return key.key() + (key.version() == 0 ? " is missing" : ", version " + key.version());
+    }
+
+    static void written(LedgerKeyDocument key, PrintWriter out) {
+        out.println(key.key() + " written, version " + key.version());
+    }
+
+    /** Sends a transaction, prints its results, and fails if it is refused. */
+    static int transact(ApiCommand by, byte[] body, Shape<List<LedgerKeyDocument>> forPeople) {
+        TransactionResultDocument result = by.show(by.client().post("/v1/ledger", body), TransactionResultDocument.class, (ended, out) -> {
+            if (ended.committed()) {
+                forPeople.print(ended.results(), out);
+            }
+        });
+        if (!result.committed()) {
+            throw new Failure(Failure.NO, "nothing was changed: " + result.reason());
+        }
+        return 0;
+    }
+}

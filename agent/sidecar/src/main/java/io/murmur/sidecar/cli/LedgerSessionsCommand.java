@@ -1,0 +1,29 @@
+package io.murmur.sidecar.cli;
+
+import io.murmur.config.Span;
+import io.murmur.sidecar.api.LockDocuments.SessionsDocument;
+import java.io.PrintWriter;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+@Command(name = "sessions", description = "List the open sessions.")
+final class LedgerSessionsCommand extends ApiCommand {
+    @Option(names = "--end", paramLabel = "SESSION", description = "End this one first, which releases its locks.")
+    private @Nullable String ended;
+
+    @Override
+    public Integer call() {
+        if (ended != null) {
+            client().delete("/v1/sessions/" + Client.escaped(ended), Map.of());
+        }
+        show(client().get("/v1/sessions"), SessionsDocument.class, LedgerSessionsCommand::print);
+        return 0;
+    }
+
+    private static void print(SessionsDocument all, PrintWriter out) {
+        Table table = new Table("SESSION", "AGENT", "TTL");
+        all.sessions().forEach(one -> table.row(one.session(), one.owner(), new Span(one.ttlMillis() * 1_000_000).toString()));
+        table.print(out);
+    }
+}

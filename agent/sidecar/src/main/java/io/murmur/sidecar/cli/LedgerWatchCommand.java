@@ -1,0 +1,64 @@
+package io.murmur.sidecar.cli;
+
+import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+@Command(name = "watch", description = "Follow committed changes, until interrupted.")
+final class LedgerWatchCommand extends ApiCommand {
+    private static final String EVENT = "event: ";
+    private static final String ID = "id: ";
+    private static final String DATA = "data: ";
+
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys that begin so.")
+    private String prefix = "";
+
+    @Option(names = "--since", paramLabel = "CURSOR", description = "Go on after a list or an earlier watch, at any agent.")
+    private String since = "";
+
+    @Option(names = "--count", paramLabel = "N", description = "End after so many changes.")
+    private long count = Long.MAX_VALUE;
+
+    @Override
+    public Integer call() {
+        try (InputStream events = client().stream("/v1/ledger-watch?prefix=" + Client.escaped(prefix), since)) {
+            follow(new BufferedReader(new InputStreamReader(events, StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            // told below, like an orderly end of the connection
+        }
+        if (count > 0) {
+            throw new Failure(Failure.UNREACHABLE, "the agent has ended the watch; go on with --since " + since);
+        }
+        return 0;
+    }
+
+    private void follow(BufferedReader lines) throws IOException {
+        String event = "";
+        String id = "";
+        String line;
+        while (count > 0 && (line = lines.readLine()) != null) {
+            if (line.startsWith(EVENT)) {
+                event = line.substring(EVENT.length());
+            } else if (line.startsWith(ID)) {
+                id = line.substring(ID.length());
+            } else if (line.startsWith(DATA)) {
+                print(event, line.substring(DATA.length()));
+                since = id;
+            }
+        }
+    }
+
+    private void print(String event, String data) {
+        if (event.equals("reset")) {
+            throw new Failure(Failure.NO, "changes were missed: list the keys anew");
+        }
+        if (event.equals("change")) {
+            count--;
+            show(data, LedgerKeyDocument.class, (key, out) -> out.println(key.version() == 0 ? "delete " + key.key() : "put " + LedgerCommand.words(key)));
+        }
+    }
+}

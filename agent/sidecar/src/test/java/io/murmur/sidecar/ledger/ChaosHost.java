@@ -1,0 +1,136 @@
+package io.murmur.sidecar.ledger;
+
+import io.murmur.sidecar.run.ProcessSwarm;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import io.murmur.sidecar.run.Program;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
+
+/** An agent with a network namespace, a small disk and a wall clock of its own. Nothing of the machine's network or clock changes. */
+final class ChaosHost implements AutoCloseable {
+    static final List<String> NAMES = List.of("ada", "ben", "cleo", "dan", "eve");
+
+    /** The namespace with the bridge between the hosts. */
+    static final String HUB = "murmur-" + ProcessHandle.current().pid();
+
+    private final Path folder;
+    private final String name;
+    private final String namespace;
+    private final Path disk;
+    private final Path clock;
+    private final Map<String, String> environment = new HashMap<>();
+    private @Nullable Program agent;
+
+    ChaosHost(Path folder, String name, String key, Path faketime) throws IOException {
+        this.folder = folder;
+        this.name = name;
+        this.namespace = HUB + "-" + name;
+        this.disk = Files.createDirectory(folder.resolve(name));
+        this.clock = folder.resolve(name + ".clock");
+        environment.putAll(Map.of("MURMUR_SECURITY_KEYS", key, "LD_PRELOAD", faketime.toString(), "FAKETIME_TIMESTAMP_FILE", clock.toString(),
+                "FAKETIME_CACHE_DURATION", "1", "FAKETIME_DONT_FAKE_MONOTONIC", "1", "FAKETIME_FORCE_MONOTONIC_FIX", "0", "NO_FAKE_STAT", "1"));
+        // snapshots and replacements come early, so that short faults meet them
+        Files.writeString(folder.resolve(name + ".yaml"), """
+                agent: {name: %s, bind: "%s:17946", join: ["%s:17946", "%s:17946"]}
+                api: {enabled: false, socket: "%s"}
+                store: {dataDir: "%s/data"}
+                ledger: {bind: "%s:17948", founders: %s, shards: 3, snapshotEntries: 100, replaceAfter: 4s}
+                """.formatted(name, address(name), address("ada"), address("ben"), socket(), disk, address(name), NAMES));
+        stepClock(0);
+    }
+
+    private static String address(String name) {
+        return "10.77.0." + (NAMES.indexOf(name) + 1);
+    }
+
+    static void ip(String words) throws IOException {
+        GoClients.run(("ip " + words).split(" ", -1));
+    }
+
+    void build() throws IOException {
+        ip("netns add " + namespace);
+        GoClients.run("mount", "-t", "tmpfs", "-o", "size=96m", "murmur", disk.toString());
+        ip("-n " + HUB + " link add name " + name + " up master hub type veth peer name eth0 netns " + namespace);
+        ip("-n " + namespace + " address add " + address(name) + "/24 dev eth0");
+        ip("-n " + namespace + " link set eth0 up");
+        ip("-n " + namespace + " link set lo up");
+    }
+
+    String name() {
+        return name;
+    }
+
+    String socket() {
+        return folder.resolve(name + ".sock").toString();
+    }
+
+    Program agent() {
+        return Objects.requireNonNull(agent);
+    }
+
+    void start() throws IOException {
+        List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
+        command.addAll(ProcessSwarm.command());
+        command.replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx256m" : word);
+        command.add("--config=" + name + ".yaml");
+        agent = Program.start(name, folder, command, environment);
+    }
+
+    Ran status() {
+        return Ran.of("ledger", "status", "--json", "--api=unix:" + socket());
+    }
+
+    void signal(String signal) throws IOException {
+        GoClients.run("kill", "-" + signal, Long.toString(agent().pid()));
+    }
+
+    /** Drops all that comes from another host. */
+    void ignore(ChaosHost other) throws IOException {
+        ip("netns exec " + namespace + " nft add table ip cut ; add chain ip cut heard { type filter hook input priority 0 ; } ;"
+                + " add rule ip cut heard ip saddr " + address(other.name) + " drop");
+    }
+
+    void hearAll() throws IOException {
+        ip("netns exec " + namespace + " nft flush ruleset");
+    }
+
+    void fillDisk() throws IOException {
+        byte[] block = new byte[1 << 20];
+        try (OutputStream ballast = Files.newOutputStream(disk.resolve("ballast"))) {
+            for (int i = 0; i <= 96; i++) {
+                ballast.write(block);
+            }
+        } catch (IOException full) {
+            return;
+        }
+        throw new AssertionError("the disk does not fill");
+    }
+
+    void freeDisk() throws IOException {
+        Files.delete(disk.resolve("ballast"));
+    }
+
+    void stepClock(int seconds) throws IOException {
+        Path next = Files.writeString(folder.resolve("next.clock"), String.format(Locale.ROOT, "%+d%n", seconds));
+        Files.move(next, clock, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (agent != null) {
+            agent.close();
+        }
+        ip("netns delete " + namespace);
+        GoClients.run("umount", "--lazy", disk.toString());
+    }
+}

@@ -1,0 +1,15 @@
+package io.murmur.sidecar.ledger;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+@Tag("campaign")
+class ExchangeDemoIT {
+    @Test
+    void theBooksBalanceAlthoughLeadersAreStopped() {
+        String told = LocalLedger.Ran.of("demo", "exchange").done();
+        System.out.println(told);
+
+        assertTrue(told.contains("is stopped") && told.contains("the books balance"), told);
+    }
+}

@@ -1,0 +1,197 @@
+package io.murmur.sidecar.ledger;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.murmur.sidecar.api.Json;
+import io.murmur.sidecar.api.LedgerDocuments.LedgerStatusDocument;
+import io.murmur.sidecar.api.LedgerDocuments.ShardDocument;
+import io.murmur.sidecar.security.Keyring;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import io.murmur.sidecar.run.Program;
+import org.junit.jupiter.api.io.CleanupMode;
+import java.util.Random;
+
+/**
+ * Five real agents suffer faults while ten clients work, and Porcupine checks each history. The agents live on between
+ * histories, so later ones meet what earlier faults have left. A failure leaves the logs and the history in the folder.
+ */
+@Tag("campaign")
+class LedgerChaosIT {
+    private static final int HISTORIES = Integer.getInteger("ledger.histories", 100);
+    private static final Path FAKETIME = Path.of(System.getProperty("faketime", "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"));
+    private static final List<Harm> HARMS = List.of(Harm.values());
+
+    private final Random dice = new Random(Long.getLong("ledger.seed", 1));
+    private final List<ChaosHost> hosts = new ArrayList<>();
+    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private final Map<String, Integer> counts = new TreeMap<>();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder = Path.of("");
+
+    private enum Harm { CRASH, PAUSE, CUT, FULL_DISK, CLOCK_STEP }
+
+    @BeforeEach
+    void build() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "skipped: namespaces need root");
+        assumeTrue(Files.exists(FAKETIME), "skipped: there is no " + FAKETIME + "; -Dfaketime names libfaketime");
+        List.of("ip", "nft", "go").forEach(Program::onThePath);
+        ChaosHost.ip("netns add " + ChaosHost.HUB);
+        parts.push(() -> ChaosHost.ip("netns delete " + ChaosHost.HUB));
+        ChaosHost.ip("-n " + ChaosHost.HUB + " link add name hub up type bridge");
+        String key = Keyring.generate(new SecureRandom());
+        for (String name : ChaosHost.NAMES) {
+            ChaosHost host = new ChaosHost(folder, name, key, FAKETIME);
+            parts.push(host);
+            hosts.add(host);
+            host.build();
+            host.start();
+        }
+    }
+
+    @AfterEach
+    void tearDown() {
+        assertAll(parts.stream().map(part -> part::close));
+    }
+
+    @Test
+    void everyHistoryIsLinearizableAndNoAcknowledgedWriteIsLost() throws Exception {
+        GoClients clients = GoClients.build(folder);
+        for (int number = 0; number < HISTORIES; number++) {
+            awaitWell();
+            history(clients, number);
+            System.out.println("history " + number + " in " + folder + ": " + counts);
+        }
+        for (ChaosHost host : hosts) {
+            host.agent().kill();
+        }
+        for (ChaosHost host : hosts) {
+            host.start();
+        }
+        awaitWell();
+        count(GoClients.report(clients.start(List.of("kept", hosts.getFirst().socket()))));
+        countLines("has moved from", "has received a snapshot", "left open", "No space left");
+        System.out.println("after all five were killed: " + counts);
+        assertEquals(HISTORIES, counts.get("linearizable"));
+        assertTrue(counts.getOrDefault("falsified and caught", 0) > HISTORIES / 2, "the histories say too little");
+    }
+
+    private void awaitWell() throws Exception {
+        for (ChaosHost host : hosts) {
+            host.agent().awaitNone(host.name() + " has no trouble", () -> Stream.of(host.status()).filter(status -> status.code() != 0).map(Object::toString).toList());
+        }
+    }
+
+    /** One fault meets a leader. In half of the histories a second one meets another agent, which may cost the quorum. */
+    private void history(GoClients clients, int number) throws Exception {
+        List<ChaosHost> victims = leaderFirst();
+        Process working = clients.start(Stream.concat(Stream.of("history", Integer.toString(number)), hosts.stream().map(ChaosHost::socket)).toList());
+        try {
+            List<AutoCloseable> cures = new ArrayList<>();
+            work(working, 500);
+            cures.add(inflict(HARMS.get(number % HARMS.size()), victims.getFirst()));
+            work(working, dice.nextInt(1_000));
+            if (dice.nextBoolean()) {
+                cures.add(inflict(HARMS.get(dice.nextInt(HARMS.size())), victims.getLast()));
+            }
+            work(working, 2_000);
+            for (AutoCloseable cure : cures) {
+                cure.close();
+            }
+            work(working, 700);
+            count(GoClients.report(working));
+        } finally {
+            working.destroyForcibly();
+        }
+    }
+
+    private List<ChaosHost> leaderFirst() {
+        List<ShardDocument> shards = Json.read(hosts.getFirst().status().out(), LedgerStatusDocument.class).shards();
+        String leader = shards.get(dice.nextInt(shards.size())).leader();
+        List<ChaosHost> order = new ArrayList<>(hosts);
+        Collections.shuffle(order, dice);
+        order.sort(Comparator.comparing(host -> !host.name().equals(leader)));
+        return order;
+    }
+
+    private static void work(Process clients, int millis) throws InterruptedException {
+        clients.waitFor(millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Begins a fault, and returns what ends it. */
+    private AutoCloseable inflict(Harm harm, ChaosHost victim) throws Exception {
+        counts.merge(harm.name(), 1, Integer::sum);
+        return switch (harm) {
+            case CRASH -> {
+                victim.agent().kill();
+                yield victim::start;
+            }
+            case PAUSE -> {
+                victim.signal("STOP");
+                yield () -> victim.signal("CONT");
+            }
+            case CUT -> cut(victim);
+            case FULL_DISK -> {
+                victim.fillDisk();
+                yield victim::freeDisk;
+            }
+            case CLOCK_STEP -> {
+                victim.stepClock((dice.nextBoolean() ? 1 : -1) * (dice.nextBoolean() ? 5 : 3_600));
+                yield () -> victim.stepClock(0);
+            }
+        };
+    }
+
+    /** Cuts a host from all others, or from two of them. Half of the cuts are in one direction only. */
+    private AutoCloseable cut(ChaosHost victim) throws IOException {
+        List<ChaosHost> others = new ArrayList<>(hosts);
+        others.remove(victim);
+        Collections.shuffle(others, dice);
+        boolean mutual = dice.nextBoolean();
+        for (ChaosHost other : others.subList(0, dice.nextInt(3) == 0 ? 2 : others.size())) {
+            victim.ignore(other);
+            if (mutual) {
+                other.ignore(victim);
+            }
+        }
+        return () -> {
+            for (ChaosHost host : hosts) {
+                host.hearAll();
+            }
+        };
+    }
+
+    private void count(JsonNode report) {
+        report.properties().forEach(field -> counts.merge(field.getKey(), field.getValue().asInt(), Integer::sum));
+    }
+
+    /** Counts lines of the logs that show what the faults have caused. */
+    private void countLines(String... phrases) throws IOException {
+        for (ChaosHost host : hosts) {
+            for (String phrase : phrases) {
+                counts.merge(phrase, (int) host.agent().log().lines().filter(line -> line.contains(phrase)).count(), Integer::sum);
+            }
+        }
+    }
+}

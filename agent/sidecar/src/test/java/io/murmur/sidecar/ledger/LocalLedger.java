@@ -1,0 +1,103 @@
+package io.murmur.sidecar.ledger;
+
+import io.murmur.ledger.api.Ledger;
+import java.util.concurrent.locks.LockSupport;
+import io.murmur.config.ConfigReader;
+import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.sidecar.cli.Murmur;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.security.Keyring;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import io.murmur.sidecar.run.Ports;
+
+/** Agents with a ledger of three shards, in this process. Every founder holds every shard. */
+public final class LocalLedger implements AutoCloseable {
+    private final Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
+    private final Map<String, Sidecar> running = new ConcurrentHashMap<>();
+    private final Path folder;
+    private final List<String> names;
+    private final List<Integer> ports;
+
+    /** What a command did. */
+    public record Ran(int code, String out, String err) {
+        public static Ran of(String... words) {
+            StringWriter out = new StringWriter();
+            StringWriter err = new StringWriter();
+            int code = Murmur.run(new PrintWriter(out, true), new PrintWriter(err, true), words);
+            return new Ran(code, out.toString().strip(), err.toString());
+        }
+
+        /** Returns the output of a command that must have succeeded. */
+        public String done() {
+            assertEquals(0, code, out + err);
+            return out;
+        }
+    }
+
+    public LocalLedger(Path folder, String... founders) {
+        this.folder = folder;
+        this.names = List.of(founders);
+        this.ports = Ports.free(founders.length);
+    }
+
+    /** Starts a founder, with further settings by their keys. */
+    public Sidecar start(String name, Map<String, String> settings) throws Exception {
+        int port = ports.get(names.indexOf(name));
+        String yaml = """
+                agent: {name: %s, bind: "127.0.0.1:%s", join: [%s]}
+                api: {bind: "127.0.0.1:0"}
+                store: {dataDir: "%s"}
+                ledger: {bind: "127.0.0.1:%s", founders: %s, replicas: %s, shards: 3, deadline: 9s, electionTimeout: 1s}
+                """.formatted(name, port, port == ports.getFirst() ? "" : "'127.0.0.1:" + ports.getFirst() + "'", folder.resolve(name), port, names, names.size());
+        Map<String, String> variables = new HashMap<>();
+        settings.forEach((key, value) -> variables.put(ConfigReader.variable(key), value));
+        running.put(name, Sidecar.start(ConfigReader.read("ledger.yaml", yaml, variables), keyring, "test", List.of()));
+        return agent(name);
+    }
+
+    public Sidecar agent(String name) {
+        return Objects.requireNonNull(running.get(name));
+    }
+
+    /** Waits until every shard answers at every agent. */
+    public void awaitLeaders() {
+        for (Sidecar agent : running.values()) {
+            Ledger ledger = Objects.requireNonNull(agent.ledger()).ledger();
+            for (int i = 0; i < 3_000 && ledger.status().ledger().isEmpty(); i++) {
+                LockSupport.parkNanos(20_000_000);
+            }
+            ledger.within(LedgerLimits.DEADLINE_MAX).list("", "", 1).join();
+        }
+    }
+
+    /** Runs a command against an agent. The words of {@code command} are split at blanks. */
+    public Ran at(String name, String command, String... more) {
+        List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
+        words.add("--api=127.0.0.1:" + Objects.requireNonNull(agent(name).api()).bound().getPort());
+        words.addAll(List.of(more));
+        return Ran.of(words.toArray(String[]::new));
+    }
+
+    public void stop(String name) {
+        Objects.requireNonNull(running.remove(name)).close();
+    }
+
+    @Override
+    public void close() {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            running.values().forEach(agent -> threads.execute(agent::close));
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.murmur.telemetry;
+
+import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurMetrics;
+import io.murmur.schema.MurmurSchema;
+import io.murmur.schema.MurmurSpans;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.DoubleHistogram;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.trace.SpanBuilder;
+import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.api.trace.TraceFlags;
+import io.opentelemetry.api.trace.TraceState;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.context.Context;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.metrics.LongCounter;
+
+/** The metrics and spans of an agent's ledger. Only an agent with the ledger has them. For any thread. */
+public final class LedgerSignals {
+    private static final Pattern TRACEPARENT = Pattern.compile("00-(\\p{XDigit}{32})-(\\p{XDigit}{16})-01");
+    private static final List<Double> SECONDS = List.of(.001, .0025, .005, .01, .025, .1, .25, 1., 5.);
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private final Meter meter;
+    private final Tracer tracer;
+    private final boolean traces;
+    private final DoubleHistogram requests;
+    private final DoubleHistogram commits;
+    private final LongCounter leaders;
+    private final LongCounter moves;
+
+    /**
+     * Work on an entry of a shard's log, which has just ended.
+     *
+     * @param traceparents those of the traced requests in the entry
+     */
+    public record Work(int shard, long index, long nanos, List<String> traceparents) {}
+
+    /** @param traces whether spans are recorded */
+    public LedgerSignals(OpenTelemetry openTelemetry, boolean traces) {
+        this.traces = traces;
+        meter = openTelemetry.meterBuilder(Telemetry.SCOPE).setSchemaUrl(MurmurSchema.URL).build();
+        tracer = openTelemetry.tracerBuilder(Telemetry.SCOPE).setSchemaUrl(MurmurSchema.URL).build();
+        requests = MurmurMetrics.ledgerRequestDuration(meter).setExplicitBucketBoundariesAdvice(SECONDS).build();
+        commits = MurmurMetrics.ledgerCommitDuration(meter).setExplicitBucketBoundariesAdvice(SECONDS).build();
+        leaders = MurmurMetrics.ledgerLeaderChanges(meter).build();
+        moves = MurmurMetrics.ledgerMoves(meter).build();
+    }
+
+    static Attributes of(int shard) {
+        return Attributes.of(MurmurAttributes.LEDGER_SHARD, (long) shard);
+    }
+
+    /** Tells the gauges until the result is closed. */
+    public LedgerGauges follow(Supplier<LedgerGauges.Reading> now) {
+        return new LedgerGauges(meter, now);
+    }
+
+    /** Returns the W3C {@code traceparent} of this thread's span. Empty if that span is not recorded. */
+    public String traceparent() {
+        SpanContext span = Span.current().getSpanContext();
+        return span.isSampled() ? "00-" + span.getTraceId() + "-" + span.getSpanId() + "-01" : "";
+    }
+
+    /** Notes a request that has ended. The error is empty if it was answered. */
+    public void requested(long nanos, String error) {
+        requests.record(nanos / NANOS_PER_SECOND, error.isEmpty() ? Attributes.empty() : Attributes.of(MurmurAttributes.ERROR_TYPE, error));
+    }
+
+    /** Notes that a replica has learnt of a new leader. */
+    public void leaderChanged(int shard) {
+        leaders.add(1, of(shard));
+        moves.add(0, of(shard)); // an increase needs a point before the first move
+    }
+
+    /** Notes that the leader has given a replica to another agent. */
+    public void moved(int shard) {
+        moves.add(1, of(shard));
+    }
+
+    /** Notes that the leader has replicated an entry. */
+    public void committed(Work work) {
+        commits.record(work.nanos / NANOS_PER_SECOND, of(work.shard));
+        trace(work, () -> MurmurSpans.ledgerReplicateInternal(tracer, work.index, work.shard));
+    }
+
+    /** Notes that a replica has applied an entry. */
+    public void applied(Work work) {
+        trace(work, () -> MurmurSpans.ledgerApplyInternal(tracer, work.index, work.shard));
+    }
+
+    private void trace(Work work, Supplier<SpanBuilder> span) {
+        for (String traceparent : work.traceparents) {
+            Matcher ids = TRACEPARENT.matcher(traceparent);
+            if (traces && ids.matches()) {
+                SpanContext request = SpanContext.createFromRemoteParent(ids.group(1), ids.group(2), TraceFlags.getSampled(), TraceState.getDefault());
+                Instant now = Instant.now();
+                span.get().setParent(Context.root().with(Span.wrap(request))).setStartTimestamp(now.minusNanos(work.nanos)).startSpan().end(now);
+            }
+        }
+    }
+}
