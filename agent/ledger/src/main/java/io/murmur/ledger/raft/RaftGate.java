@@ -54,7 +54,7 @@ final class RaftGate implements ServerInterceptor {
             @Override
             public void onMessage(Q message) {
                 if (!refused && admits(message)) {
-                    super.onMessage(message);
+                    super.onMessage(withoutRepeatedMembers(message));
                 } else if (!refused) {
                     refused = true;
                     call.close(Status.FAILED_PRECONDITION.withDescription("no such member here"), new Metadata());
@@ -85,6 +85,18 @@ final class RaftGate implements ServerInterceptor {
                                 : reply);
             }
         };
+    }
+
+    /** Each chunk of a snapshot names the members, and Ratis syncs them each time. The first and the last are enough. */
+    @SuppressWarnings("unchecked") // the copy has the class of the original
+    private static <Q> Q withoutRepeatedMembers(Q message) {
+        return message instanceof InstallSnapshotRequestProto install
+                        && install.getSnapshotChunk().getRequestIndex() > 0
+                        && !install.getSnapshotChunk().getDone()
+                ? (Q) install.toBuilder()
+                        .clearLastRaftConfigurationLogEntryProto()
+                        .build()
+                : message;
     }
 
     boolean admits(Object message) {

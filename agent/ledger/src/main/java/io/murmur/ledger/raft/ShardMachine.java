@@ -1,6 +1,5 @@
 package io.murmur.ledger.raft;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.state.LogBatch;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;

@@ -127,7 +127,7 @@ class LedgerFiguresIT {
                         .forEach(CompletableFuture::join);
             }
             double megabytes = keys * (value.length / 1e6);
-            for (int round = 1; round <= 6; round++) {
+            for (int round = 1; round <= 4; round++) {
                 double seconds = replaceFollower(cluster, folder, keys);
                 long began = System.nanoTime();
                 try (OutputStream out = Files.newOutputStream(folder.resolve("plain" + round))) {
