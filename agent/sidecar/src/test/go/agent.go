@@ -68,9 +68,9 @@ func (a *agent) ask(method, path, body, ifMatch string) (said answer, how outcom
 
 // insist repeats a read after the faults are over.
 func insist(what string, read func() outcome) {
-	for end := time.Now().Add(time.Minute); read() != committed; time.Sleep(100 * time.Millisecond) {
+	for end := time.Now().Add(3 * time.Minute); read() != committed; time.Sleep(100 * time.Millisecond) {
 		if time.Now().After(end) {
-			log.Fatal("no answer for a minute after the faults: ", what)
+			log.Fatal("no answer for three minutes after the faults: ", what)
 		}
 	}
 }

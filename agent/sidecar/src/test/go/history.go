@@ -19,12 +19,26 @@ import (
 )
 
 const (
-	deadline = "?deadline=1500ms"
+	deadline = "?deadline=1s"
 	// A history hides a lost write that is overwritten before anybody reads it. This file names keys that are written once.
 	keptFile = "acknowledged.txt"
 )
 
-var started = time.Now()
+var (
+	started  = time.Now()
+	answered atomic.Int64
+)
+
+// awaitProgress keeps a history on a slow machine from being empty, and so from being linearizable for nothing.
+func awaitProgress() {
+	enough := answered.Load() + 50
+	insist("the clients' requests", func() outcome {
+		if answered.Load() < enough {
+			return unknown
+		}
+		return committed
+	})
+}
 
 type client struct {
 	*agent
@@ -47,18 +61,25 @@ func history(number int, sockets []string) map[string]int {
 				c.act(kept)
 				time.Sleep(time.Duration(c.dice.IntN(100)) * time.Millisecond)
 			}
-			insist(sockets[i/2], func() outcome { return c.run(readAll()...) })
 		})
 	}
+	awaitProgress()
+	fmt.Println()
 	io.Copy(io.Discard, os.Stdin)
+	awaitProgress()
 	over.Store(true)
 	working.Wait()
+	last := &clients[0]
+	insist("the last read", func() outcome {
+		last = &clients[(last.number+1)%len(clients)]
+		return last.run(read(last.dice.Perm(keyCount))...)
+	})
 	var all []transaction
 	for _, c := range clients {
 		all = append(all, c.did...)
 	}
 	slices.SortFunc(all, func(a, b transaction) int { return cmp.Compare(a.begin, b.begin) })
-	checkKept(clients[0].agent, fmt.Sprintf("kept/%d/", number))
+	checkKept(last.agent, fmt.Sprintf("kept/%d/", number))
 	return judge(number, all)
 }
 
@@ -79,8 +100,8 @@ func judge(number int, all []transaction) map[string]int {
 	return counts
 }
 
-func readAll() (steps []step) {
-	for key := range keyCount {
+func read(keys []int) (steps []step) {
+	for _, key := range keys {
 		steps = append(steps, step{op: "get", key: key})
 	}
 	return steps
@@ -96,20 +117,20 @@ func (c *client) act(kept io.Writer) {
 	get := step{op: "get", key: keys[0]}
 	put := func(i int) step { return step{"put", keys[i], c.fresh()} }
 	switch n := c.dice.IntN(20); {
-	case n < 4:
+	case n < 6:
 		c.run(get)
-	case n < 7:
+	case n < 10:
 		c.run(put(0))
-	case n < 8:
-		c.run(step{op: "delete", key: keys[0]})
 	case n < 11:
-		c.run(readAll()...)
+		c.run(step{op: "delete", key: keys[0]})
+	case n < 12:
+		c.run(read(keys[:3])...)
 	case n < 13:
 		c.run(put(0), put(1), put(2))
-	case n < 17:
+	case n < 16:
 		c.run(get)
 		steps := []step{{"expect", keys[0], c.seen[keys[0]].Value}, put(0), put(1)}
-		c.run(steps[:2+n%2]...)
+		c.run(steps[:3-n%2]...)
 	default:
 		key := fmt.Sprintf("kept/%d/%s", c.history, c.fresh())
 		if _, how := c.ask("PUT", "/"+key+deadline, key, ""); how == committed {
@@ -122,6 +143,9 @@ func (c *client) run(steps ...step) outcome {
 	begin := int64(time.Since(started))
 	said, how := c.send(steps)
 	end := int64(time.Since(started))
+	if how == committed {
+		answered.Add(1)
+	}
 	if said.Results == nil {
 		said.Results = []found{said.found}
 	}

@@ -1,6 +1,6 @@
 // Command ledgerclients is the client side of the ledger's campaigns. It is in Go because Porcupine is.
 //
-//	history NUMBER SOCKET...           works until standard input ends, then checks what it saw
+//	history NUMBER SOCKET...           prints an empty line when faults may begin; checks all after its input ends
 //	kept SOCKET                        checks the acknowledged writes of all histories again
 //	load DIALECT URL CLIENTS SECONDS   writes as fast as it can
 package main

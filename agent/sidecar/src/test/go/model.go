@@ -10,7 +10,7 @@ import (
 )
 
 // The keys are one object, not one each. So a transaction that is seen in part has no linearization.
-const keyCount = 4
+const keyCount = 6
 
 // A missing key is empty. No value is written twice.
 type state [keyCount]string

@@ -2,6 +2,7 @@ package io.murmur.config;
 
 import java.util.List;
 import java.util.Set;
+
 /**
  * The ledger: keys that never differ between agents.
  *
@@ -18,11 +19,33 @@ import java.util.Set;
  * @param snapshotEntries the most entries of a log between two snapshots
  * @param machines jars with state machines
  */
-public record LedgerKnobs(String bind, String advertise, List<String> founders, int shards, int replicas, Size shardSize,
-        boolean durable, Span electionTimeout, Span deadline, Span replaceAfter, int snapshotEntries, List<String> machines)
+public record LedgerKnobs(
+        String bind,
+        String advertise,
+        List<String> founders,
+        int shards,
+        int replicas,
+        Size shardSize,
+        boolean durable,
+        Span electionTimeout,
+        Span deadline,
+        Span replaceAfter,
+        int snapshotEntries,
+        List<String> machines)
         implements Config.Section {
-    static final LedgerKnobs DEFAULT = new LedgerKnobs("", "", List.of(), 1, 3, Size.parse("64MiB"), true,
-            Span.parse("400ms"), Span.parse("5s"), Span.parse("30s"), 20_000, List.of());
+    static final LedgerKnobs DEFAULT = new LedgerKnobs(
+            "",
+            "",
+            List.of(),
+            1,
+            3,
+            Size.parse("64MiB"),
+            true,
+            Span.parse("400ms"),
+            Span.parse("5s"),
+            Span.parse("30s"),
+            20_000,
+            List.of());
 
     public LedgerKnobs {
         if (!bind.isEmpty()) {
@@ -34,12 +57,15 @@ public record LedgerKnobs(String bind, String advertise, List<String> founders, 
         }
         Check.that(shards >= 1 && shards <= 64, "shards must be 1 to 64");
         Check.that(replicas >= 1 && replicas <= 7, "replicas must be 1 to 7");
-        Check.that(founders.isEmpty() || Set.copyOf(founders).size() >= replicas,
+        Check.that(
+                founders.isEmpty() || Set.copyOf(founders).size() >= replicas,
                 "founders must name at least as many agents as there are replicas: " + replicas);
         Check.that(shardSize.bytes() >= 1 << 20, "shardSize must be at least 1MiB");
         Check.that(electionTimeout.nanos() >= 50_000_000, "electionTimeout must be at least 50ms");
         Check.that(isDeadline(deadline), "deadline must be 1ms to 1m");
-        Check.that(replaceAfter.nanos() >= 2 * (double) electionTimeout.nanos(), "replaceAfter must be at least twice electionTimeout");
+        Check.that(
+                replaceAfter.nanos() >= 2 * (double) electionTimeout.nanos(),
+                "replaceAfter must be at least twice electionTimeout");
         Check.that(snapshotEntries >= 1, "snapshotEntries must be at least 1");
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.telemetry;
 
-import java.util.function.ToLongFunction;
 import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurAttributes.LedgerCause;
 import io.murmur.schema.MurmurMetrics;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.BatchCallback;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import io.murmur.schema.MurmurAttributes.LedgerCause;
+import java.util.function.ToLongFunction;
 
 /** Gauges of the replicas that an agent holds, and of its ledger's troubles. They are read at each collection. */
 public final class LedgerGauges implements AutoCloseable {
@@ -21,8 +21,16 @@ public final class LedgerGauges implements AutoCloseable {
     private final BatchCallback callback;
 
     /** The numbers of one replica. */
-    public record OfReplica(int shard, boolean leads, long term, long commitIndex, long appliedIndex, long bytes,
-            long snapshotBytes, int sessions, int openTransactions) {}
+    public record OfReplica(
+            int shard,
+            boolean leads,
+            long term,
+            long commitIndex,
+            long appliedIndex,
+            long bytes,
+            long snapshotBytes,
+            int sessions,
+            int openTransactions) {}
 
     /** All that is told at one moment. */
     public record Reading(List<OfReplica> replicas, Set<LedgerCause> troubles) {}
@@ -37,7 +45,8 @@ public final class LedgerGauges implements AutoCloseable {
         gauges.put(MurmurMetrics.ledgerSessions(meter).buildObserver(), OfReplica::sessions);
         gauges.put(MurmurMetrics.ledgerOpenTransactions(meter).buildObserver(), OfReplica::openTransactions);
         troubles = MurmurMetrics.ledgerTroubles(meter).buildObserver();
-        callback = meter.batchCallback(() -> tell(now.get()), troubles, gauges.keySet().toArray(ObservableLongMeasurement[]::new));
+        callback = meter.batchCallback(
+                () -> tell(now.get()), troubles, gauges.keySet().toArray(ObservableLongMeasurement[]::new));
     }
 
     private void tell(Reading now) {
@@ -46,7 +55,8 @@ public final class LedgerGauges implements AutoCloseable {
             gauges.forEach((gauge, value) -> gauge.record(value.applyAsLong(replica), shard));
         }
         for (LedgerCause cause : LedgerCause.values()) {
-            troubles.record(now.troubles.contains(cause) ? 1 : 0, Attributes.of(MurmurAttributes.LEDGER_CAUSE, cause.value()));
+            troubles.record(
+                    now.troubles.contains(cause) ? 1 : 0, Attributes.of(MurmurAttributes.LEDGER_CAUSE, cause.value()));
         }
     }
 

@@ -7,7 +7,9 @@ import io.murmur.schema.MurmurSpans;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.DoubleHistogram;
+import io.opentelemetry.api.metrics.LongCounter;
 import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.TraceFlags;
@@ -19,8 +21,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.opentelemetry.api.trace.Span;
-import io.opentelemetry.api.metrics.LongCounter;
 
 /** The metrics and spans of an agent's ledger. Only an agent with the ledger has them. For any thread. */
 public final class LedgerSignals {
@@ -46,10 +46,20 @@ public final class LedgerSignals {
     /** @param traces whether spans are recorded */
     public LedgerSignals(OpenTelemetry openTelemetry, boolean traces) {
         this.traces = traces;
-        meter = openTelemetry.meterBuilder(Telemetry.SCOPE).setSchemaUrl(MurmurSchema.URL).build();
-        tracer = openTelemetry.tracerBuilder(Telemetry.SCOPE).setSchemaUrl(MurmurSchema.URL).build();
-        requests = MurmurMetrics.ledgerRequestDuration(meter).setExplicitBucketBoundariesAdvice(SECONDS).build();
-        commits = MurmurMetrics.ledgerCommitDuration(meter).setExplicitBucketBoundariesAdvice(SECONDS).build();
+        meter = openTelemetry
+                .meterBuilder(Telemetry.SCOPE)
+                .setSchemaUrl(MurmurSchema.URL)
+                .build();
+        tracer = openTelemetry
+                .tracerBuilder(Telemetry.SCOPE)
+                .setSchemaUrl(MurmurSchema.URL)
+                .build();
+        requests = MurmurMetrics.ledgerRequestDuration(meter)
+                .setExplicitBucketBoundariesAdvice(SECONDS)
+                .build();
+        commits = MurmurMetrics.ledgerCommitDuration(meter)
+                .setExplicitBucketBoundariesAdvice(SECONDS)
+                .build();
         leaders = MurmurMetrics.ledgerLeaderChanges(meter).build();
         moves = MurmurMetrics.ledgerMoves(meter).build();
     }
@@ -71,7 +81,9 @@ public final class LedgerSignals {
 
     /** Notes a request that has ended. The error is empty if it was answered. */
     public void requested(long nanos, String error) {
-        requests.record(nanos / NANOS_PER_SECOND, error.isEmpty() ? Attributes.empty() : Attributes.of(MurmurAttributes.ERROR_TYPE, error));
+        requests.record(
+                nanos / NANOS_PER_SECOND,
+                error.isEmpty() ? Attributes.empty() : Attributes.of(MurmurAttributes.ERROR_TYPE, error));
     }
 
     /** Notes that a replica has learnt of a new leader. */
@@ -100,9 +112,14 @@ public final class LedgerSignals {
         for (String traceparent : work.traceparents) {
             Matcher ids = TRACEPARENT.matcher(traceparent);
             if (traces && ids.matches()) {
-                SpanContext request = SpanContext.createFromRemoteParent(ids.group(1), ids.group(2), TraceFlags.getSampled(), TraceState.getDefault());
+                SpanContext request = SpanContext.createFromRemoteParent(
+                        ids.group(1), ids.group(2), TraceFlags.getSampled(), TraceState.getDefault());
                 Instant now = Instant.now();
-                span.get().setParent(Context.root().with(Span.wrap(request))).setStartTimestamp(now.minusNanos(work.nanos)).startSpan().end(now);
+                span.get()
+                        .setParent(Context.root().with(Span.wrap(request)))
+                        .setStartTimestamp(now.minusNanos(work.nanos))
+                        .startSpan()
+                        .end(now);
             }
         }
     }

@@ -1,14 +1,15 @@
 package io.murmur.telemetry;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurAttributes.LedgerCause;
 import io.murmur.schema.testing.LiveCheck;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.murmur.schema.MurmurAttributes.LedgerCause;
 
 class LedgerSignalsTest {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
@@ -37,7 +38,9 @@ class LedgerSignalsTest {
     void replicationBelongsToTheSpanOfItsRequest() {
         exercise(live, true);
 
-        assertEquals(List.of("replicate", "apply"), live.spans().stream().map(SpanData::getName).toList());
+        assertEquals(
+                List.of("replicate", "apply"),
+                live.spans().stream().map(SpanData::getName).toList());
         for (SpanData span : live.spans()) {
             assertEquals(TRACE, span.getTraceId());
             assertEquals(REQUEST, span.getParentSpanId());

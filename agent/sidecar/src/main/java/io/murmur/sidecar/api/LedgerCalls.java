@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+
 /**
  * Calls the ledger for one request, and turns its failures into problems.
  *
@@ -17,8 +18,12 @@ import java.util.function.Function;
 record LedgerCalls(LedgerHost host, Ledger ledger) {
     static LedgerCalls of(LedgerHost host, ApiRequest request) throws Refused {
         Ledger ledger = host.ledger();
-        return new LedgerCalls(host, request.sent(LedgerRoutes.DEADLINE) == null ? ledger
-                : ledger.within(time(request, LedgerRoutes.DEADLINE, Duration.ofMillis(1), LedgerLimits.DEADLINE_MAX)));
+        return new LedgerCalls(
+                host,
+                request.sent(LedgerRoutes.DEADLINE) == null
+                        ? ledger
+                        : ledger.within(
+                                time(request, LedgerRoutes.DEADLINE, Duration.ofMillis(1), LedgerLimits.DEADLINE_MAX)));
     }
 
     /** Waits for an answer, and measures how long it takes. */
@@ -76,6 +81,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
         } catch (IllegalArgumentException | ArithmeticException e) {
             // refused below
         }
-        throw new Refused(Problem.badRequest(parameter.name() + " must be a time from " + new Span(min.toNanos()) + " to " + new Span(max.toNanos())));
+        throw new Refused(Problem.badRequest(parameter.name() + " must be a time from " + new Span(min.toNanos())
+                + " to " + new Span(max.toNanos())));
     }
 }

@@ -6,12 +6,12 @@ import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerValue;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.api.Documents.ProofDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import io.murmur.sidecar.api.Documents.ProofDocument;
 
 /** What the API reads and answers about the keys of the ledger. */
 public final class LedgerDocuments {
@@ -25,14 +25,19 @@ public final class LedgerDocuments {
      * @param value the value as text; absent if it is not UTF-8, or was not read
      * @param valueBase64 the value in Base64; present only if it is not UTF-8
      */
-    public record LedgerKeyDocument(String key, long version, @Nullable String value, @Nullable String valueBase64) {
+    public record LedgerKeyDocument(
+            String key,
+            long version,
+            @Nullable String value,
+            @Nullable String valueBase64) {
         static LedgerKeyDocument of(LedgerValue found) {
             if (!found.exists() && found.value().length() == 0) {
                 return bare(found);
             }
             byte[] bytes = found.value().toArray();
             String text = Documents.text(bytes);
-            return new LedgerKeyDocument(found.key(), found.version(), text, text == null ? Documents.base64(bytes) : null);
+            return new LedgerKeyDocument(
+                    found.key(), found.version(), text, text == null ? Documents.base64(bytes) : null);
         }
 
         static LedgerKeyDocument bare(LedgerValue found) {
@@ -41,7 +46,9 @@ public final class LedgerDocuments {
 
         /** Returns the value, in whichever way it is written. */
         public byte[] bytes() {
-            return value != null ? value.getBytes(StandardCharsets.UTF_8) : Base64.getDecoder().decode(Objects.requireNonNullElse(valueBase64, ""));
+            return value != null
+                    ? value.getBytes(StandardCharsets.UTF_8)
+                    : Base64.getDecoder().decode(Objects.requireNonNullElse(valueBase64, ""));
         }
     }
 
@@ -52,7 +59,8 @@ public final class LedgerDocuments {
      * @param next the {@code after} of the next page; absent on the last one
      * @param cursor the {@code since} of a watch that misses no later change
      */
-    public record LedgerKeysDocument(List<LedgerKeyDocument> keys, @Nullable String next, String cursor) {}
+    public record LedgerKeysDocument(
+            List<LedgerKeyDocument> keys, @Nullable String next, String cursor) {}
 
     /**
      * A transaction of the ledger.
@@ -73,8 +81,15 @@ public final class LedgerDocuments {
      * @param amount for {@code add}: what is added to the decimal number under the key
      * @param machine for {@code call}: the name of the state machine
      */
-    public record StepDocument(String op, String key, @Nullable String value, @Nullable String valueBase64,
-            @Nullable Long version, @Nullable Long token, @Nullable Long amount, @Nullable String machine) {}
+    public record StepDocument(
+            String op,
+            String key,
+            @Nullable String value,
+            @Nullable String valueBase64,
+            @Nullable Long version,
+            @Nullable Long token,
+            @Nullable Long amount,
+            @Nullable String machine) {}
 
     /**
      * How a transaction ended.
@@ -84,7 +99,11 @@ public final class LedgerDocuments {
      * @param reason why it refused; absent if committed
      * @param results one for each step if committed; otherwise what the refusing step found
      */
-    public record TransactionResultDocument(boolean committed, @Nullable Integer refusedStep, @Nullable String reason, List<LedgerKeyDocument> results) {}
+    public record TransactionResultDocument(
+            boolean committed,
+            @Nullable Integer refusedStep,
+            @Nullable String reason,
+            List<LedgerKeyDocument> results) {}
 
     /**
      * What this agent knows of the ledger.
@@ -109,11 +128,29 @@ public final class LedgerDocuments {
      * @param bytes what counts against {@code ledger.shardSize}
      * @param snapshotBytes the size of the last snapshot
      */
-    public record ShardDocument(int shard, String part, String leader, List<String> members, long term, long commitIndex,
-            long appliedIndex, long keys, long bytes, long snapshotBytes) {
+    public record ShardDocument(
+            int shard,
+            String part,
+            String leader,
+            List<String> members,
+            long term,
+            long commitIndex,
+            long appliedIndex,
+            long keys,
+            long bytes,
+            long snapshotBytes) {
         static ShardDocument of(LedgerStatus.OfShard it) {
-            return new ShardDocument(it.shard(), Documents.lower(it.part()), it.leader(), it.members(), it.term(), it.commitIndex(),
-                    it.appliedIndex(), it.keys(), it.bytes(), it.snapshotBytes());
+            return new ShardDocument(
+                    it.shard(),
+                    Documents.lower(it.part()),
+                    it.leader(),
+                    it.members(),
+                    it.term(),
+                    it.commitIndex(),
+                    it.appliedIndex(),
+                    it.keys(),
+                    it.bytes(),
+                    it.snapshotBytes());
         }
     }
 
@@ -129,12 +166,26 @@ public final class LedgerDocuments {
      * @param path from the key to that root, in Base64
      * @param anchor proves the gossiped entry that tells that root
      */
-    public record LedgerProofDocument(LedgerKeyDocument content, String ledger, int shard, int shards, long position,
-            String shardRoot, String path, ProofDocument anchor) {
+    public record LedgerProofDocument(
+            LedgerKeyDocument content,
+            String ledger,
+            int shard,
+            int shards,
+            long position,
+            String shardRoot,
+            String path,
+            ProofDocument anchor) {
         static LedgerProofDocument of(LedgerProof proof, ProofDocument anchor) {
             LedgerRoot root = proof.root();
-            return new LedgerProofDocument(LedgerKeyDocument.of(proof.value()), root.ledger(), root.shard(), root.shards(),
-                    root.position(), root.hash().hex(), Documents.base64(proof.path().toArray()), anchor);
+            return new LedgerProofDocument(
+                    LedgerKeyDocument.of(proof.value()),
+                    root.ledger(),
+                    root.shard(),
+                    root.shards(),
+                    root.position(),
+                    root.hash().hex(),
+                    Documents.base64(proof.path().toArray()),
+                    anchor);
         }
 
         /**
@@ -143,8 +194,10 @@ public final class LedgerDocuments {
          * @throws IllegalArgumentException if a field is malformed
          */
         public LedgerProof inShard() {
-            return new LedgerProof(new LedgerRoot(ledger, shard, shards, position, Hash.parse(shardRoot)),
-                    new LedgerValue(content.key, Bytes.of(content.bytes()), content.version), Bytes.of(Base64.getDecoder().decode(path)));
+            return new LedgerProof(
+                    new LedgerRoot(ledger, shard, shards, position, Hash.parse(shardRoot)),
+                    new LedgerValue(content.key, Bytes.of(content.bytes()), content.version),
+                    Bytes.of(Base64.getDecoder().decode(path)));
         }
     }
 }

@@ -21,6 +21,7 @@ import io.murmur.sidecar.ledger.LedgerRoots;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+
 /** Answers one request about keys of the ledger. */
 record LedgerRequests(LedgerCalls calls, ApiRequest request) {
     ApiResponse get() throws Refused {
@@ -29,7 +30,9 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         if (!found.exists()) {
             throw new Refused(Problem.notFound("the ledger has no such key"));
         }
-        ApiResponse answer = request.accepts("application/octet-stream") ? ApiResponse.bytes(found.value().toArray()) : ApiResponse.json(200, LedgerKeyDocument.of(found));
+        ApiResponse answer = request.accepts("application/octet-stream")
+                ? ApiResponse.bytes(found.value().toArray())
+                : ApiResponse.json(200, LedgerKeyDocument.of(found));
         return tagged(answer, found);
     }
 
@@ -62,22 +65,32 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         LedgerResult result = calls.ask(ledger -> ledger.transact(steps));
         if (!result.committed()) {
             LedgerKeyDocument found = result(steps.get(result.refusedStep()), result.last());
-            return ApiResponse.json(200, new TransactionResultDocument(false, result.refusedStep(), result.reason(), List.of(found)));
+            return ApiResponse.json(
+                    200, new TransactionResultDocument(false, result.refusedStep(), result.reason(), List.of(found)));
         }
-        List<LedgerKeyDocument> results = IntStream.range(0, steps.size()).mapToObj(i -> result(steps.get(i), result.values().get(i))).toList();
+        List<LedgerKeyDocument> results = IntStream.range(0, steps.size())
+                .mapToObj(i -> result(steps.get(i), result.values().get(i)))
+                .toList();
         ApiResponse answer = ApiResponse.json(200, new TransactionResultDocument(true, null, null, results));
-        answer.keys = steps.stream().filter(LedgerRequests::writes).map(LedgerStep::key).distinct().toList();
+        answer.keys = steps.stream()
+                .filter(LedgerRequests::writes)
+                .map(LedgerStep::key)
+                .distinct()
+                .toList();
         return answer;
     }
 
     private static LedgerKeyDocument result(LedgerStep step, LedgerValue value) {
-        return step instanceof LedgerStep.Get || value.value().length() > 0 ? LedgerKeyDocument.of(value) : LedgerKeyDocument.bare(value);
+        return step instanceof LedgerStep.Get || value.value().length() > 0
+                ? LedgerKeyDocument.of(value)
+                : LedgerKeyDocument.bare(value);
     }
 
     private static boolean writes(LedgerStep step) {
         return switch (step) {
             case LedgerStep.Put _, LedgerStep.Delete _, LedgerStep.Add _, LedgerStep.Call _ -> true;
-            case LedgerStep.Get _, LedgerStep.ExpectVersion _, LedgerStep.ExpectValue _, LedgerStep.ExpectLock _ -> false;
+            case LedgerStep.Get _, LedgerStep.ExpectVersion _, LedgerStep.ExpectValue _, LedgerStep.ExpectLock _ ->
+                false;
         };
     }
 
@@ -86,13 +99,16 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         String prefix = text(LedgerRoutes.PREFIX);
         String after = text(Parameter.AFTER);
         LedgerPage page = calls.ask(ledger -> ledger.list(prefix, after, limit));
-        List<LedgerKeyDocument> keys = page.values().stream().map(LedgerKeyDocument::of).toList();
-        return ApiResponse.json(200, new LedgerKeysDocument(keys, page.more() ? keys.getLast().key() : null, page.cursor()));
+        List<LedgerKeyDocument> keys =
+                page.values().stream().map(LedgerKeyDocument::of).toList();
+        return ApiResponse.json(
+                200, new LedgerKeysDocument(keys, page.more() ? keys.getLast().key() : null, page.cursor()));
     }
 
     ApiResponse watch(long heartbeatNanos) throws Refused {
         String prefix = text(LedgerRoutes.PREFIX);
-        String since = Objects.requireNonNullElse(request.header(Parameter.LAST_EVENT_ID.name()), text(Parameter.SINCE));
+        String since =
+                Objects.requireNonNullElse(request.header(Parameter.LAST_EVENT_ID.name()), text(Parameter.SINCE));
         LedgerWatch watch = calls.ask(ledger -> ledger.watch(prefix, since));
         return ApiResponse.stream(channel -> {
             LedgerStream stream = new LedgerStream(watch, new EventStream(channel));
@@ -113,14 +129,23 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         LedgerProof proof = calls.ask(ledger -> ledger.prove(key));
         LedgerRoots.Anchor anchor = calls.host().roots().anchor(proof.root());
         if (anchor == null) {
-            throw new Refused(Problem.of(ProblemKind.NOT_RUNNING, "it cannot write the shard's root into the gossiped state now; see `murmur health`"));
+            throw new Refused(Problem.of(
+                    ProblemKind.NOT_RUNNING,
+                    "it cannot write the shard's root into the gossiped state now; see `murmur health`"));
         }
-        return ApiResponse.json(200, LedgerProofDocument.of(proof, Entries.prove(anchor.state(), anchor.entry().keyBytes(), Scope.SWARM, Scope.SWARM)));
+        return ApiResponse.json(
+                200,
+                LedgerProofDocument.of(
+                        proof, Entries.prove(anchor.state(), anchor.entry().keyBytes(), Scope.SWARM, Scope.SWARM)));
     }
 
     ApiResponse status() {
         LedgerStatus status = calls.ledger().status();
-        return ApiResponse.json(200, new LedgerStatusDocument(status.ledger(), status.shards().stream().map(ShardDocument::of).toList(),
-                status.troubles().stream().map(LedgerTrouble::message).toList()));
+        return ApiResponse.json(
+                200,
+                new LedgerStatusDocument(
+                        status.ledger(),
+                        status.shards().stream().map(ShardDocument::of).toList(),
+                        status.troubles().stream().map(LedgerTrouble::message).toList()));
     }
 }

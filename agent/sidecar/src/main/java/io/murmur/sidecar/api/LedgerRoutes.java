@@ -16,6 +16,7 @@ import io.murmur.sidecar.node.Node;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The routes of the ledger. Every path below {@code /v1/ledger/} is a key, so the others stand beside it. The handlers are
  * lambdas, because a method reference would load the ledger's classes at an agent without it.
@@ -23,82 +24,151 @@ import org.jspecify.annotations.Nullable;
  * @param host null at an agent without the ledger
  */
 record LedgerRoutes(Node node, @Nullable LedgerHost host) {
-    static final Parameter DEADLINE = Parameter.query("deadline", "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`.");
+    static final Parameter DEADLINE =
+            Parameter.query("deadline", "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`.");
     static final Parameter PREFIX = Parameter.query("prefix", "Only keys of the ledger that begin with this text.");
-    static final Parameter TTL = new Parameter("ttl", false, "How long the session lasts after each renewal, from `1s` to `1d`.", Parameter.Text.ANY, "15s");
+    static final Parameter TTL = new Parameter(
+            "ttl",
+            false,
+            "How long the session lasts after each renewal, from `1s` to `1d`.",
+            Parameter.Text.ANY,
+            "15s");
     static final Parameter SESSION = Parameter.query("session", "The id of the session. It must be given.");
-    static final Parameter PERMITS = new Parameter("permits", false, "How many sessions may hold the lock. All of them must say the same.", new Parameter.Range(1, 256), "1");
+    static final Parameter PERMITS = new Parameter(
+            "permits",
+            false,
+            "How many sessions may hold the lock. All of them must say the same.",
+            new Parameter.Range(1, 256),
+            "1");
 
     private static final ProblemKind[] READING = {ProblemKind.NO_LEDGER, ProblemKind.NO_QUORUM, ProblemKind.CONTENDED};
-    private static final ProblemKind[] WRITING = {ProblemKind.NO_LEDGER, ProblemKind.NO_QUORUM, ProblemKind.CONTENDED, ProblemKind.OUTCOME_UNKNOWN, ProblemKind.FULL};
+    private static final ProblemKind[] WRITING = {
+        ProblemKind.NO_LEDGER,
+        ProblemKind.NO_QUORUM,
+        ProblemKind.CONTENDED,
+        ProblemKind.OUTCOME_UNKNOWN,
+        ProblemKind.FULL
+    };
 
     List<Route> all() {
-        return Stream.of(ofOneKey(), ofManyKeys(), ofSessions(), ofLocks()).flatMap(List::stream).toList();
+        return Stream.of(ofOneKey(), ofManyKeys(), ofSessions(), ofLocks())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private List<Route> ofOneKey() {
         return List.of(
                 Route.get("/v1/ledger/{key}", request -> keys(request).get())
                         .does("Reads a key of the ledger, or its value alone for `Accept: application/octet-stream`.")
-                        .takes(DEADLINE).tells(LedgerKeyDocument.class).tells(200, "application/octet-stream", null)
-                        .refuses(READING).refuses(ProblemKind.NOT_FOUND),
+                        .takes(DEADLINE)
+                        .tells(LedgerKeyDocument.class)
+                        .tells(200, "application/octet-stream", null)
+                        .refuses(READING)
+                        .refuses(ProblemKind.NOT_FOUND),
                 Route.put("/v1/ledger/{key}", request -> keys(request).put())
-                        .does("Writes the body to a key of the ledger. A condition is one version to match, or `If-None-Match: *`.")
-                        .takes(DEADLINE, Parameter.IF_MATCH, Parameter.IF_NONE_MATCH).tells(LedgerKeyDocument.class)
-                        .refuses(WRITING).refuses(ProblemKind.PRECONDITION),
+                        .does(
+                                "Writes the body to a key of the ledger. A condition is one version to match, or `If-None-Match: *`.")
+                        .takes(DEADLINE, Parameter.IF_MATCH, Parameter.IF_NONE_MATCH)
+                        .tells(LedgerKeyDocument.class)
+                        .refuses(WRITING)
+                        .refuses(ProblemKind.PRECONDITION),
                 Route.delete("/v1/ledger/{key}", request -> keys(request).delete())
                         .does("Deletes a key of the ledger, and tells the version that it had.")
-                        .takes(DEADLINE, Parameter.IF_MATCH).tells(LedgerKeyDocument.class)
-                        .refuses(WRITING).refuses(ProblemKind.PRECONDITION),
+                        .takes(DEADLINE, Parameter.IF_MATCH)
+                        .tells(LedgerKeyDocument.class)
+                        .refuses(WRITING)
+                        .refuses(ProblemKind.PRECONDITION),
                 Route.get("/v1/ledger-proofs/{key}", request -> keys(request).prove())
                         .does("Proves what is under a key of the ledger, or that nothing is.")
-                        .takes(DEADLINE).tells(LedgerProofDocument.class).refuses(READING).refuses(ProblemKind.NOT_RUNNING));
+                        .takes(DEADLINE)
+                        .tells(LedgerProofDocument.class)
+                        .refuses(READING)
+                        .refuses(ProblemKind.NOT_RUNNING));
     }
 
     private List<Route> ofManyKeys() {
         return List.of(
                 Route.get("/v1/ledger", request -> keys(request).list())
                         .does("Lists keys of the ledger in their order, up to 1,000 a page.")
-                        .takes(PREFIX, Parameter.LIMIT, Parameter.AFTER, DEADLINE).tells(LedgerKeysDocument.class).refuses(READING),
+                        .takes(PREFIX, Parameter.LIMIT, Parameter.AFTER, DEADLINE)
+                        .tells(LedgerKeysDocument.class)
+                        .refuses(READING),
                 Route.post("/v1/ledger", request -> keys(request).transact())
                         .does("Takes all steps of a transaction at one moment, or none.")
-                        .takes(DEADLINE).reads(TransactionDocument.class).tells(TransactionResultDocument.class).refuses(WRITING),
-                Route.get("/v1/ledger-watch", request -> keys(request).watch(node.config().api().heartbeat().nanos()))
+                        .takes(DEADLINE)
+                        .reads(TransactionDocument.class)
+                        .tells(TransactionResultDocument.class)
+                        .refuses(WRITING),
+                Route.get(
+                                "/v1/ledger-watch",
+                                request -> keys(request)
+                                        .watch(node.config().api().heartbeat().nanos()))
                         .does("Follows keys of the ledger, as server-sent events.")
                         .takes(PREFIX, Parameter.SINCE, Parameter.LAST_EVENT_ID)
-                        .tells(new Route.Event("ready", "The watch has begun.", null),
-                                new Route.Event("change", "A key was written, or deleted if its version is 0.", LedgerKeyDocument.class),
-                                new Route.Event("reset", "Changes were missed, and the watch ends: list the keys anew.", ResetDocument.class))
-                        .refuses(READING).refuses(ProblemKind.WATCHERS, ProblemKind.COMPACTED),
+                        .tells(
+                                new Route.Event("ready", "The watch has begun.", null),
+                                new Route.Event(
+                                        "change",
+                                        "A key was written, or deleted if its version is 0.",
+                                        LedgerKeyDocument.class),
+                                new Route.Event(
+                                        "reset",
+                                        "Changes were missed, and the watch ends: list the keys anew.",
+                                        ResetDocument.class))
+                        .refuses(READING)
+                        .refuses(ProblemKind.WATCHERS, ProblemKind.COMPACTED),
                 Route.get("/v1/ledger-status", request -> keys(request).status())
                         .does("Shows the shards of the ledger, as this agent knows them.")
-                        .tells(LedgerStatusDocument.class).refuses(ProblemKind.NO_LEDGER));
+                        .tells(LedgerStatusDocument.class)
+                        .refuses(ProblemKind.NO_LEDGER));
     }
 
     private List<Route> ofSessions() {
         return List.of(
                 Route.get("/v1/sessions", request -> locks(request).sessions())
-                        .does("Lists the open sessions.").takes(DEADLINE).tells(SessionsDocument.class).refuses(READING),
-                Route.post("/v1/sessions", request -> locks(request).open(node.self().name()))
+                        .does("Lists the open sessions.")
+                        .takes(DEADLINE)
+                        .tells(SessionsDocument.class)
+                        .refuses(READING),
+                Route.post(
+                                "/v1/sessions",
+                                request -> locks(request).open(node.self().name()))
                         .does("Opens a session. It ends if it is not renewed in time, or if this agent dies.")
-                        .takes(TTL, DEADLINE).tells(SessionDocument.class).refuses(WRITING),
+                        .takes(TTL, DEADLINE)
+                        .tells(SessionDocument.class)
+                        .refuses(WRITING),
                 Route.put("/v1/sessions/{session}", request -> locks(request).renew())
-                        .does("Renews a session.").takes(DEADLINE).tells(SessionDocument.class).refuses(WRITING).refuses(ProblemKind.NO_SESSION),
+                        .does("Renews a session.")
+                        .takes(DEADLINE)
+                        .tells(SessionDocument.class)
+                        .refuses(WRITING)
+                        .refuses(ProblemKind.NO_SESSION),
                 Route.delete("/v1/sessions/{session}", request -> locks(request).end())
-                        .does("Ends a session if it is open, and releases its locks.").takes(DEADLINE).tells(204, "", null).refuses(WRITING));
+                        .does("Ends a session if it is open, and releases its locks.")
+                        .takes(DEADLINE)
+                        .tells(204, "", null)
+                        .refuses(WRITING));
     }
 
     private List<Route> ofLocks() {
         return List.of(
                 Route.get("/v1/locks/{lock}", request -> locks(request).holders())
-                        .does("Shows the holders of a lock, semaphore or leader key.").takes(DEADLINE).tells(LockDocument.class).refuses(READING),
+                        .does("Shows the holders of a lock, semaphore or leader key.")
+                        .takes(DEADLINE)
+                        .tells(LockDocument.class)
+                        .refuses(READING),
                 Route.put("/v1/locks/{lock}", request -> locks(request).acquire())
                         .does("Takes a lock for a session. The body is a text that others read of the holder.")
-                        .takes(SESSION, PERMITS, Parameter.WAIT, DEADLINE).tells(PermitDocument.class)
-                        .refuses(WRITING).refuses(ProblemKind.NO_SESSION, ProblemKind.HELD),
+                        .takes(SESSION, PERMITS, Parameter.WAIT, DEADLINE)
+                        .tells(PermitDocument.class)
+                        .refuses(WRITING)
+                        .refuses(ProblemKind.NO_SESSION, ProblemKind.HELD),
                 Route.delete("/v1/locks/{lock}", request -> locks(request).release())
-                        .does("Releases a lock if the session holds it.").takes(SESSION, DEADLINE).tells(204, "", null)
-                        .refuses(WRITING).refuses(ProblemKind.NO_SESSION));
+                        .does("Releases a lock if the session holds it.")
+                        .takes(SESSION, DEADLINE)
+                        .tells(204, "", null)
+                        .refuses(WRITING)
+                        .refuses(ProblemKind.NO_SESSION));
     }
 
     private LedgerRequests keys(ApiRequest request) throws Refused {

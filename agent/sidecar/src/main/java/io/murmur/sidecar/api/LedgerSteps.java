@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /** Reads the steps that a request asks the ledger to take. */
 final class LedgerSteps {
     private static final Pattern VERSION = Pattern.compile("\"(\\d{1,18})\"");
@@ -32,7 +33,8 @@ final class LedgerSteps {
         }
         Matcher version = VERSION.matcher(String.valueOf(match));
         if (noneMatch != null || !version.matches()) {
-            throw new Refused(Problem.badRequest("the ledger takes If-Match with one version in quotes, or If-None-Match: *"));
+            throw new Refused(
+                    Problem.badRequest("the ledger takes If-Match with one version in quotes, or If-None-Match: *"));
         }
         return List.of(new LedgerStep.ExpectVersion(step.key(), Long.parseLong(version.group(1))), step);
     }
@@ -53,7 +55,10 @@ final class LedgerSteps {
     private static List<StepDocument> documents(byte[] body) throws Refused {
         try {
             String text = given(Documents.text(body), "text in UTF-8");
-            return given(given(Json.readStrictly(text, TransactionDocument.class), "an object").steps(), "steps");
+            return given(
+                    given(Json.readStrictly(text, TransactionDocument.class), "an object")
+                            .steps(),
+                    "steps");
         } catch (IllegalArgumentException e) {
             throw new Refused(Problem.badRequest("the body is no transaction: " + e.getMessage()));
         }
@@ -67,7 +72,8 @@ final class LedgerSteps {
             case "put" -> only(1, step, new LedgerStep.Put(key, value(step, "value")));
             case "add" -> only(1, step, new LedgerStep.Add(key, given(step.amount(), "amount")));
             case "expect" -> only(1, step, expectation(step));
-            case "call" -> only(2, step, new LedgerStep.Call(given(step.machine(), "machine"), key, value(step, "value")));
+            case "call" ->
+                only(2, step, new LedgerStep.Call(given(step.machine(), "machine"), key, value(step, "value")));
             default -> throw new IllegalArgumentException("op must be get, put, delete, add, expect or call");
         };
     }
@@ -76,22 +82,29 @@ final class LedgerSteps {
         if (step.version() != null) {
             return new LedgerStep.ExpectVersion(step.key(), step.version());
         }
-        return step.token() != null ? new LedgerStep.ExpectLock(step.key(), step.token())
+        return step.token() != null
+                ? new LedgerStep.ExpectLock(step.key(), step.token())
                 : new LedgerStep.ExpectValue(step.key(), value(step, "version, value or token"));
     }
 
     /** Refuses a field that has no effect. The writer of a put with a version would take it for a condition. */
     private static LedgerStep only(int used, StepDocument step, LedgerStep read) {
-        long fields = Stream.<@Nullable Object>of(step.value(), step.valueBase64(), step.version(), step.token(), step.amount(), step.machine())
-                .filter(Objects::nonNull).count();
+        long fields = Stream.<@Nullable Object>of(
+                        step.value(), step.valueBase64(), step.version(), step.token(), step.amount(), step.machine())
+                .filter(Objects::nonNull)
+                .count();
         if (fields > used) {
-            throw new IllegalArgumentException("it has more fields than " + step.op() + " takes; each condition is a step of its own");
+            throw new IllegalArgumentException(
+                    "it has more fields than " + step.op() + " takes; each condition is a step of its own");
         }
         return read;
     }
 
     private static Bytes value(StepDocument step, String needed) {
-        return Bytes.of(step.value() != null ? step.value().getBytes(StandardCharsets.UTF_8) : Base64.getDecoder().decode(given(step.valueBase64(), needed)));
+        return Bytes.of(
+                step.value() != null
+                        ? step.value().getBytes(StandardCharsets.UTF_8)
+                        : Base64.getDecoder().decode(given(step.valueBase64(), needed)));
     }
 
     private static <T> T given(@Nullable T field, String name) {

@@ -4,10 +4,10 @@ import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerWatch;
 import io.murmur.sidecar.api.Documents.ResetDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import io.netty.channel.ChannelFutureListener;
 
 /**
  * Sends changes of the ledger to one client. It asks for more only while the connection takes more, so a slow client costs no
@@ -38,25 +38,32 @@ final class LedgerStream implements ChangeStream {
             return;
         }
         asking = true;
-        var _ = watch.next().whenCompleteAsync((changes, failure) -> {
-            if (failure == null) {
-                send(changes);
-            } else {
-                failed(LedgerException.of(failure));
-            }
-        }, stream.channel().eventLoop());
+        var _ = watch.next()
+                .whenCompleteAsync(
+                        (changes, failure) -> {
+                            if (failure == null) {
+                                send(changes);
+                            } else {
+                                failed(LedgerException.of(failure));
+                            }
+                        },
+                        stream.channel().eventLoop());
     }
 
     private void send(List<LedgerWatch.Changed> changes) {
-        changes.forEach(change -> stream.say("change", change.cursor(), Json.text(LedgerKeyDocument.of(change.value()))));
+        changes.forEach(
+                change -> stream.say("change", change.cursor(), Json.text(LedgerKeyDocument.of(change.value()))));
         stream.flush();
         goOn();
     }
 
     private void failed(LedgerException failure) {
-        if (failure.reason() == LedgerException.Reason.COMPACTED || failure.reason() == LedgerException.Reason.INVALID) {
+        if (failure.reason() == LedgerException.Reason.COMPACTED
+                || failure.reason() == LedgerException.Reason.INVALID) {
             stream.say("reset", "", Json.text(new ResetDocument(failure.getMessage())));
-            var _ = stream.channel().writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT).addListener(ChannelFutureListener.CLOSE);
+            var _ = stream.channel()
+                    .writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
+                    .addListener(ChannelFutureListener.CLOSE);
         } else {
             var _ = stream.channel().eventLoop().schedule(this::goOn, RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }

@@ -4,6 +4,7 @@ import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.api.LedgerSession;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+
 /** What the API answers about sessions and locks. */
 public final class LockDocuments {
     private LockDocuments() {}
@@ -17,7 +18,8 @@ public final class LockDocuments {
      */
     public record SessionDocument(String session, String owner, long ttlMillis) {
         static SessionDocument of(LedgerSession session) {
-            return new SessionDocument(Documents.hex(session.id()), session.owner(), session.ttl().toMillis());
+            return new SessionDocument(
+                    Documents.hex(session.id()), session.owner(), session.ttl().toMillis());
         }
     }
 
@@ -48,7 +50,11 @@ public final class LockDocuments {
      */
     public record PermitDocument(String session, String owner, long token, String value) {
         static PermitDocument of(LedgerLock.Holder holder) {
-            return new PermitDocument(Documents.hex(holder.session()), holder.owner(), holder.token(), new String(holder.value().toArray(), StandardCharsets.UTF_8));
+            return new PermitDocument(
+                    Documents.hex(holder.session()),
+                    holder.owner(),
+                    holder.token(),
+                    new String(holder.value().toArray(), StandardCharsets.UTF_8));
         }
     }
 }

@@ -13,12 +13,17 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+
 /** Answers one request about sessions or locks. */
 record LockRequests(LedgerCalls calls, ApiRequest request) {
     private static final Duration WAIT_MAX = Duration.ofHours(1);
 
     ApiResponse sessions() throws Refused {
-        return ApiResponse.json(200, new SessionsDocument(calls.ask(Ledger::sessions).stream().map(SessionDocument::of).toList()));
+        return ApiResponse.json(
+                200,
+                new SessionsDocument(calls.ask(Ledger::sessions).stream()
+                        .map(SessionDocument::of)
+                        .toList()));
     }
 
     ApiResponse open(String owner) throws Refused {
@@ -41,7 +46,13 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
     ApiResponse holders() throws Refused {
         String name = LedgerCalls.name(request);
         LedgerLock lock = calls.ask(ledger -> ledger.lock(name));
-        return ApiResponse.json(200, new LockDocument(name, lock.permits(), lock.holders().stream().map(PermitDocument::of).toList(), lock.waiting()));
+        return ApiResponse.json(
+                200,
+                new LockDocument(
+                        name,
+                        lock.permits(),
+                        lock.holders().stream().map(PermitDocument::of).toList(),
+                        lock.waiting()));
     }
 
     ApiResponse acquire() throws Refused {
@@ -58,7 +69,8 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
                 return ApiResponse.json(200, PermitDocument.of(holder));
             }
         }
-        String owners = lock.holders().stream().map(LedgerLock.Holder::owner).distinct().collect(Collectors.joining(", "));
+        String owners =
+                lock.holders().stream().map(LedgerLock.Holder::owner).distinct().collect(Collectors.joining(", "));
         throw new Refused(Problem.of(ProblemKind.HELD, name + " is taken at " + owners));
     }
 

@@ -29,7 +29,8 @@ enum ProblemKind {
     FLAT(404, "This swarm has no leaders", "`swarm.topology` is `flat`."),
     NO_AUTHORITY(404, "This swarm decides nothing", "`security.authority` is not set."),
     NO_LEDGER(404, "This agent has no ledger", "`ledger.bind` is not set."),
-    NO_SESSION(404, "The session has ended", "It was closed or not renewed, or its agent died. Its locks are released."),
+    NO_SESSION(
+            404, "The session has ended", "It was closed or not renewed, or its agent died. Its locks are released."),
     METHOD(405, "This path does not do that", "`Allow` says what the path does."),
     NOT_DEAD(409, "The member is not dead", "Only a dead member can be forgotten."),
     NO_VOTERS(409, "There are no voters yet", "Nobody has told this agent the first voters."),
@@ -45,7 +46,10 @@ enum ProblemKind {
             "The agent's keys are in its configuration, and not in a `security.keyFile`."),
     CUT(409, "Agents would be cut off", "After that, some live agents would have no key in common with the others."),
     HELD(409, "The lock is held", "Other sessions held all its permits until `wait` was over."),
-    COMPACTED(410, "These changes are no longer kept", "List the keys of the ledger anew, and watch from their `cursor`."),
+    COMPACTED(
+            410,
+            "These changes are no longer kept",
+            "List the keys of the ledger anew, and watch from their `cursor`."),
     PRECONDITION(412, "The entry is not as required", "`If-Match` or `If-None-Match` does not hold at this agent."),
     BODY_SIZE(413, "The request's body is too long", "The body is longer than `api.bodyMax`."),
     VALUE_SIZE(413, "The value is too long", "The agent cannot keep a value of this length."),
@@ -66,7 +70,8 @@ enum ProblemKind {
     LEAVING(503, "The agent is leaving", "A leaving agent takes no writes."),
     NOT_RUNNING(503, "The agent does not answer", "The agent is too busy, or has stopped."),
     UNCOUNTED(503, "Nobody answers", "No leader that knows the number of agents answers."),
-    NO_QUORUM(503, "The ledger does not answer", "No leader took the request before its deadline. Nothing was changed."),
+    NO_QUORUM(
+            503, "The ledger does not answer", "No leader took the request before its deadline. Nothing was changed."),
     OUTCOME_UNKNOWN(504, "The outcome is unknown", "The ledger may have applied the write, or may still apply it."),
     COPIES(504, "Fewer copies than asked for", "The write stays, and goes on to the other agents."),
     VERSION(505, "This is HTTP/1.1", "The request is of another version of HTTP."),

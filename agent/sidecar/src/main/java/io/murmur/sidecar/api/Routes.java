@@ -1,6 +1,5 @@
 package io.murmur.sidecar.api;
 
-import io.murmur.sidecar.ledger.LedgerHost;
 import static io.murmur.sidecar.api.Parameter.AFTER;
 import static io.murmur.sidecar.api.Parameter.COPIES;
 import static io.murmur.sidecar.api.Parameter.IF_MATCH;
@@ -53,6 +52,7 @@ import io.murmur.sidecar.api.Route.Event;
 import io.murmur.sidecar.api.TreeDocuments.CountDocument;
 import io.murmur.sidecar.api.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.api.TreeDocuments.TreeDocument;
+import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.operation.Operations;
 import io.murmur.sidecar.service.TagRule;

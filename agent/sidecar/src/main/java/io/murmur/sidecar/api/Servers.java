@@ -1,8 +1,8 @@
 package io.murmur.sidecar.api;
 
-import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
+import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.operation.Operations;
 import io.murmur.telemetry.RequestSignals;
@@ -40,7 +40,12 @@ public final class Servers implements AutoCloseable {
      * @throws UnknownHostException if an address to bind is not known
      */
     public static Servers start(
-            Node node, Feed feed, Operations operations, @Nullable LedgerHost ledger, String version, @Nullable RequestSignals signals)
+            Node node,
+            Feed feed,
+            Operations operations,
+            @Nullable LedgerHost ledger,
+            String version,
+            @Nullable RequestSignals signals)
             throws UnknownHostException, InterruptedException {
         Config.Api wanted = node.config().api();
         Servers servers = new Servers(wanted, Access.of(wanted, node.troubles()), signals);

@@ -2,6 +2,7 @@ package io.murmur.sidecar.cli;
 
 import io.murmur.sidecar.api.Problem;
 import java.util.stream.Stream;
+
 /** Ends a command without success, with a message and an exit code. */
 final class Failure extends RuntimeException {
     /** The answer is no. */
@@ -20,8 +21,13 @@ final class Failure extends RuntimeException {
 
     /** Makes the failure for an agent's refusal. A ledger without a quorum has not said no, so scripts get another code. */
     Failure(Problem problem) {
-        this(Stream.of("no-quorum", "outcome-unknown").anyMatch(kind -> type(kind).equals(problem.type())) ? UNREACHABLE : NO,
-                problem.title() + ": " + problem.detail(), problem.type());
+        this(
+                Stream.of("no-quorum", "outcome-unknown")
+                                .anyMatch(kind -> type(kind).equals(problem.type()))
+                        ? UNREACHABLE
+                        : NO,
+                problem.title() + ": " + problem.detail(),
+                problem.type());
     }
 
     private Failure(int code, String message, String type) {

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+
 /** A session of the ledger that this process renews until it closes it. */
 final class HeldSession implements AutoCloseable {
     /** A session ends with its agent, long before its time is over. Frequent renewals notice that. */
@@ -19,12 +20,14 @@ final class HeldSession implements AutoCloseable {
     private final CompletableFuture<String> lost = new CompletableFuture<>();
 
     /** One thread renews. The other gives the session up while a renewal hangs. */
-    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(2, Thread.ofPlatform().daemon().factory());
+    private final ScheduledExecutorService timer =
+            Executors.newScheduledThreadPool(2, Thread.ofPlatform().daemon().factory());
 
     private volatile long renewedNanos;
 
     HeldSession(Client client, String ttl) {
-        SessionDocument session = Json.read(client.post("/v1/sessions?ttl=" + Client.escaped(ttl), new byte[0]), SessionDocument.class);
+        SessionDocument session =
+                Json.read(client.post("/v1/sessions?ttl=" + Client.escaped(ttl), new byte[0]), SessionDocument.class);
         this.client = client;
         this.id = session.session();
         this.ttlNanos = TimeUnit.MILLISECONDS.toNanos(session.ttlMillis());

@@ -6,6 +6,7 @@ import io.murmur.sidecar.api.LedgerDocuments.TransactionDocument;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+
 @Command(name = "add", description = "Add to a counter, and print the sum. A missing key counts as 0.")
 final class LedgerAddCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "KEY")
@@ -17,6 +18,9 @@ final class LedgerAddCommand extends ApiCommand {
     @Override
     public Integer call() {
         StepDocument step = new StepDocument("add", key, null, null, null, null, amount, null);
-        return LedgerCommand.transact(this, Json.bytes(new TransactionDocument(List.of(step))), (results, out) -> out.println(results.getLast().value()));
+        return LedgerCommand.transact(
+                this,
+                Json.bytes(new TransactionDocument(List.of(step))),
+                (results, out) -> out.println(results.getLast().value()));
     }
 }

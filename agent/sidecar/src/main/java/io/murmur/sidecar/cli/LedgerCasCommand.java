@@ -6,6 +6,7 @@ import io.murmur.sidecar.api.LedgerDocuments.TransactionDocument;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+
 @Command(name = "cas", description = "Compare and set: write a key only if it has the expected value.")
 final class LedgerCasCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "KEY")

@@ -11,10 +11,25 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-@Command(name = "ledger", description = "Show the ledger, whose keys never differ between agents, or do one of these:",
-        subcommands = {LedgerPutCommand.class, LedgerGetCommand.class, LedgerCasCommand.class, LedgerDeleteCommand.class,
-            LedgerAddCommand.class, LedgerListCommand.class, LedgerWatchCommand.class, LedgerTransactCommand.class,
-            LedgerHoldersCommand.class, LedgerSessionsCommand.class, LedgerProofCommand.class, LedgerVerifyCommand.class, LedgerStatusCommand.class})
+
+@Command(
+        name = "ledger",
+        description = "Show the ledger, whose keys never differ between agents, or do one of these:",
+        subcommands = {
+            LedgerPutCommand.class,
+            LedgerGetCommand.class,
+            LedgerCasCommand.class,
+            LedgerDeleteCommand.class,
+            LedgerAddCommand.class,
+            LedgerListCommand.class,
+            LedgerWatchCommand.class,
+            LedgerTransactCommand.class,
+            LedgerHoldersCommand.class,
+            LedgerSessionsCommand.class,
+            LedgerProofCommand.class,
+            LedgerVerifyCommand.class,
+            LedgerStatusCommand.class
+        })
 final class LedgerCommand extends ApiCommand {
     @Override
     public Integer call() {
@@ -48,11 +63,12 @@ final class LedgerCommand extends ApiCommand {
 
     /** Sends a transaction, prints its results, and fails if it is refused. */
     static int transact(ApiCommand by, byte[] body, Shape<List<LedgerKeyDocument>> forPeople) {
-        TransactionResultDocument result = by.show(by.client().post("/v1/ledger", body), TransactionResultDocument.class, (ended, out) -> {
-            if (ended.committed()) {
-                forPeople.print(ended.results(), out);
-            }
-        });
+        TransactionResultDocument result =
+                by.show(by.client().post("/v1/ledger", body), TransactionResultDocument.class, (ended, out) -> {
+                    if (ended.committed()) {
+                        forPeople.print(ended.results(), out);
+                    }
+                });
         if (!result.committed()) {
             throw new Failure(Failure.NO, "nothing was changed: " + result.reason());
         }

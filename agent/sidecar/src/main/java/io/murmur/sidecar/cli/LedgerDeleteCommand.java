@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
 @Command(name = "delete", description = "Delete a key.")
 final class LedgerDeleteCommand extends ApiCommand {
     @Parameters(paramLabel = "KEY")
@@ -15,7 +16,9 @@ final class LedgerDeleteCommand extends ApiCommand {
 
     @Override
     public Integer call() {
-        show(client().delete(LedgerCommand.path(key), LedgerCommand.expecting(version)), LedgerKeyDocument.class,
+        show(
+                client().delete(LedgerCommand.path(key), LedgerCommand.expecting(version)),
+                LedgerKeyDocument.class,
                 (was, out) -> out.println(key + (was.version() == 0 ? " was missing" : " deleted")));
         return 0;
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
 @Command(name = "get", description = "Read a key: never older than the last write that any agent has acknowledged.")
 final class LedgerGetCommand extends ApiCommand {
     @Parameters(paramLabel = "KEY")

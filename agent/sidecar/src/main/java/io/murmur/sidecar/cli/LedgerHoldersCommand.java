@@ -4,6 +4,7 @@ import io.murmur.sidecar.api.LockDocuments.LockDocument;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+
 @Command(name = "holders", description = "Show the holders of a lock or leader key. Exits with 1 if it has none.")
 final class LedgerHoldersCommand extends ApiCommand {
     @Parameters(paramLabel = "NAME")
@@ -11,13 +12,16 @@ final class LedgerHoldersCommand extends ApiCommand {
 
     @Override
     public Integer call() {
-        LockDocument lock = show(client().get("/v1/locks/" + Client.escaped(name)), LockDocument.class, LedgerHoldersCommand::print);
+        LockDocument lock = show(
+                client().get("/v1/locks/" + Client.escaped(name)), LockDocument.class, LedgerHoldersCommand::print);
         return lock.holders().isEmpty() ? Failure.NO : 0;
     }
 
     private static void print(LockDocument lock, PrintWriter out) {
         Table table = new Table("SESSION", "AGENT", "TOKEN", "VALUE");
-        lock.holders().forEach(holder -> table.row(holder.session(), holder.owner(), Long.toString(holder.token()), holder.value()));
+        lock.holders()
+                .forEach(holder ->
+                        table.row(holder.session(), holder.owner(), Long.toString(holder.token()), holder.value()));
         table.print(out);
         if (lock.waiting() > 0) {
             out.println(lock.waiting() + " waiting");

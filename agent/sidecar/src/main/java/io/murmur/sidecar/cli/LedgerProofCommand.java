@@ -2,7 +2,10 @@ package io.murmur.sidecar.cli;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-@Command(name = "proof", description = "Print a proof of a key's value or absence, in JSON, for `murmur ledger verify`.")
+
+@Command(
+        name = "proof",
+        description = "Print a proof of a key's value or absence, in JSON, for `murmur ledger verify`.")
 final class LedgerProofCommand extends ApiCommand {
     @Parameters(paramLabel = "KEY")
     private String key = "";

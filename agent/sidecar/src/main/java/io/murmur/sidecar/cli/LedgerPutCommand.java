@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+
 @Command(name = "put", description = "Write a key. When this succeeds, a quorum holds it.")
 final class LedgerPutCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "KEY")
@@ -18,7 +19,10 @@ final class LedgerPutCommand extends ApiCommand {
     @Option(names = "--file", paramLabel = "FILE", description = "Take the value from a file, - for standard input.")
     private @Nullable String file;
 
-    @Option(names = "--if-version", paramLabel = "N", description = "Only if the key has this version; 0 if it must be missing.")
+    @Option(
+            names = "--if-version",
+            paramLabel = "N",
+            description = "Only if the key has this version; 0 if it must be missing.")
     private @Nullable Long version;
 
     @Override
@@ -26,8 +30,12 @@ final class LedgerPutCommand extends ApiCommand {
         if ((value == null) == (file == null)) {
             throw new Failure(Failure.MISUSE, "put needs a VALUE or --file, one of the two");
         }
-        byte[] bytes = value == null ? LedgerCommand.input(String.valueOf(file)) : value.getBytes(StandardCharsets.UTF_8);
-        show(client().put(LedgerCommand.path(key), bytes, LedgerCommand.expecting(version)), LedgerKeyDocument.class, LedgerCommand::written);
+        byte[] bytes =
+                value == null ? LedgerCommand.input(String.valueOf(file)) : value.getBytes(StandardCharsets.UTF_8);
+        show(
+                client().put(LedgerCommand.path(key), bytes, LedgerCommand.expecting(version)),
+                LedgerKeyDocument.class,
+                LedgerCommand::written);
         return 0;
     }
 }

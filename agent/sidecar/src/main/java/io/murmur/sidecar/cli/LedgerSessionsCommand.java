@@ -7,6 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+
 @Command(name = "sessions", description = "List the open sessions.")
 final class LedgerSessionsCommand extends ApiCommand {
     @Option(names = "--end", paramLabel = "SESSION", description = "End this one first, which releases its locks.")
@@ -23,7 +24,9 @@ final class LedgerSessionsCommand extends ApiCommand {
 
     private static void print(SessionsDocument all, PrintWriter out) {
         Table table = new Table("SESSION", "AGENT", "TTL");
-        all.sessions().forEach(one -> table.row(one.session(), one.owner(), new Span(one.ttlMillis() * 1_000_000).toString()));
+        all.sessions()
+                .forEach(
+                        one -> table.row(one.session(), one.owner(), new Span(one.ttlMillis() * 1_000_000).toString()));
         table.print(out);
     }
 }

@@ -5,7 +5,10 @@ import io.murmur.sidecar.api.LedgerDocuments.ShardDocument;
 import java.io.PrintWriter;
 import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
-@Command(name = "status", description = "Show the shards with their leaders and members. Exits with 1 if there is a trouble.")
+
+@Command(
+        name = "status",
+        description = "Show the shards with their leaders and members. Exits with 1 if there is a trouble.")
 final class LedgerStatusCommand extends ApiCommand {
     @Override
     public Integer call() {
@@ -14,7 +17,8 @@ final class LedgerStatusCommand extends ApiCommand {
 
     /** Shows the status, with the options of a command. */
     static int show(ApiCommand by) {
-        LedgerStatusDocument status = by.show(by.client().get("/v1/ledger-status"), LedgerStatusDocument.class, LedgerStatusCommand::print);
+        LedgerStatusDocument status =
+                by.show(by.client().get("/v1/ledger-status"), LedgerStatusDocument.class, LedgerStatusCommand::print);
         return status.troubles().isEmpty() ? 0 : Failure.NO;
     }
 
@@ -24,8 +28,15 @@ final class LedgerStatusCommand extends ApiCommand {
             Table table = new Table("SHARD", "LEADER", "MEMBERS", "HERE", "TERM", "COMMITTED", "KEYS", "BYTES");
             for (ShardDocument shard : status.shards()) {
                 LongFunction<String> here = number -> shard.part().equals("none") ? "-" : Long.toString(number);
-                table.row(Integer.toString(shard.shard()), shard.leader().isEmpty() ? "-" : shard.leader(), String.join(",", shard.members()),
-                        shard.part(), here.apply(shard.term()), here.apply(shard.commitIndex()), here.apply(shard.keys()), here.apply(shard.bytes()));
+                table.row(
+                        Integer.toString(shard.shard()),
+                        shard.leader().isEmpty() ? "-" : shard.leader(),
+                        String.join(",", shard.members()),
+                        shard.part(),
+                        here.apply(shard.term()),
+                        here.apply(shard.commitIndex()),
+                        here.apply(shard.keys()),
+                        here.apply(shard.bytes()));
             }
             table.print(out);
         }

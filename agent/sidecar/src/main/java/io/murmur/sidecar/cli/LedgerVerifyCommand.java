@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli;
 
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.api.Documents.ProofDocument;
 import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerProofDocument;
@@ -19,9 +20,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import io.murmur.protocol.state.Writer;
 
-@Command(name = "verify", description = "Check a proof without an agent. It needs --root or --signer, from somebody you trust.")
+@Command(
+        name = "verify",
+        description = "Check a proof without an agent. It needs --root or --signer, from somebody you trust.")
 final class LedgerVerifyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -32,16 +34,23 @@ final class LedgerVerifyCommand implements Callable<Integer> {
     @Option(names = "--root", paramLabel = "HEX", description = "The swarm root that the proof must lead to.")
     private @Nullable String root;
 
-    @Option(names = "--signer", paramLabel = "IDENTITY", split = ",", description = "Agents of which one must have signed the shard's root, as `murmur version` shows them.")
+    @Option(
+            names = "--signer",
+            paramLabel = "IDENTITY",
+            split = ",",
+            description = "Agents of which one must have signed the shard's root, as `murmur version` shows them.")
     private List<String> signers = List.of();
 
     @Override
     public Integer call() throws IOException {
         if (root == null && signers.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "say what you trust, by --root or --signer: anybody can make a proof under a root of their own");
+            throw new Failure(
+                    Failure.MISUSE,
+                    "say what you trust, by --root or --signer: anybody can make a proof under a root of their own");
         }
         try {
-            return verify(whole(Json.read(new String(LedgerCommand.input(file), StandardCharsets.UTF_8), LedgerProofDocument.class)));
+            return verify(whole(Json.read(
+                    new String(LedgerCommand.input(file), StandardCharsets.UTF_8), LedgerProofDocument.class)));
         } catch (IllegalArgumentException e) {
             throw new Failure(Failure.MISUSE, "the proof cannot be checked: " + e.getMessage());
         }
@@ -49,11 +58,18 @@ final class LedgerVerifyCommand implements Callable<Integer> {
 
     private int verify(LedgerProofDocument proof) {
         ProofDocument anchor = proof.anchor();
-        ProofCheck.Finding finding = LedgerProofCheck.check(proof.inShard(), anchor.proof(), String.valueOf(anchor.entry()),
-                Hash.parse(root == null ? anchor.root() : root), signers.stream().map(Writer::parse).toList());
+        ProofCheck.Finding finding = LedgerProofCheck.check(
+                proof.inShard(),
+                anchor.proof(),
+                String.valueOf(anchor.entry()),
+                Hash.parse(root == null ? anchor.root() : root),
+                signers.stream().map(Writer::parse).toList());
         PrintWriter out = spec.commandLine().getOut();
         if (finding.holds()) {
-            out.println(proof.content().version() == 0 ? proof.content().key() + " is missing" : LedgerCommand.words(proof.content()));
+            out.println(
+                    proof.content().version() == 0
+                            ? proof.content().key() + " is missing"
+                            : LedgerCommand.words(proof.content()));
             out.println("ledger " + proof.ledger() + ", shard " + proof.shard() + " at position " + proof.position());
         }
         out.println(finding.words());
@@ -61,8 +77,18 @@ final class LedgerVerifyCommand implements Callable<Integer> {
     }
 
     private static LedgerProofDocument whole(@Nullable LedgerProofDocument proof) {
-        if (proof == null || proof.content() == null || proof.anchor() == null
-                || Stream.<@Nullable String>of(proof.content().key(), proof.ledger(), proof.shardRoot(), proof.path(), proof.anchor().proof(), proof.anchor().entry(), proof.anchor().root()).anyMatch(Objects::isNull)) {
+        if (proof == null
+                || proof.content() == null
+                || proof.anchor() == null
+                || Stream.<@Nullable String>of(
+                                proof.content().key(),
+                                proof.ledger(),
+                                proof.shardRoot(),
+                                proof.path(),
+                                proof.anchor().proof(),
+                                proof.anchor().entry(),
+                                proof.anchor().root())
+                        .anyMatch(Objects::isNull)) {
             throw new IllegalArgumentException("a field is missing");
         }
         return proof;

@@ -8,6 +8,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+
 @Command(name = "watch", description = "Follow committed changes, until interrupted.")
 final class LedgerWatchCommand extends ApiCommand {
     private static final String EVENT = "event: ";
@@ -17,7 +18,10 @@ final class LedgerWatchCommand extends ApiCommand {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys that begin so.")
     private String prefix = "";
 
-    @Option(names = "--since", paramLabel = "CURSOR", description = "Go on after a list or an earlier watch, at any agent.")
+    @Option(
+            names = "--since",
+            paramLabel = "CURSOR",
+            description = "Go on after a list or an earlier watch, at any agent.")
     private String since = "";
 
     @Option(names = "--count", paramLabel = "N", description = "End after so many changes.")
@@ -58,7 +62,11 @@ final class LedgerWatchCommand extends ApiCommand {
         }
         if (event.equals("change")) {
             count--;
-            show(data, LedgerKeyDocument.class, (key, out) -> out.println(key.version() == 0 ? "delete " + key.key() : "put " + LedgerCommand.words(key)));
+            show(
+                    data,
+                    LedgerKeyDocument.class,
+                    (key, out) -> out.println(
+                            key.version() == 0 ? "delete " + key.key() : "put " + LedgerCommand.words(key)));
         }
     }
 }

@@ -1,14 +1,11 @@
 package io.murmur.sidecar.demo;
 
-import io.murmur.ledger.api.LedgerLimits;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigException;
 import io.murmur.config.ConfigReader;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
@@ -28,14 +25,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+
 /** Nine agents in this process, in three zones, with a ledger of three shards in a temporary folder. */
 final class ExchangeAgents implements AutoCloseable {
     static final List<String> NAMES = List.of("ada", "ben", "cleo", "dan", "eve", "finn", "gus", "hana", "ivo");
     static final int SHARDS = 3;
-
 
     private final Keyring keyring = Keyring.of("demo", List.of(Keyring.generate(new SecureRandom())));
     private final Map<String, Sidecar> running = new ConcurrentHashMap<>();
@@ -69,7 +69,12 @@ final class ExchangeAgents implements AutoCloseable {
                 ledger: {bind: "%s", founders: %s, shards: %s}
                 """.formatted(name, number % 3, place, places.get(0), places.get(1), place, NAMES, SHARDS);
         try {
-            Config config = ConfigReader.read("demo", yaml, Map.of(ConfigReader.variable("store.dataDir"), folder.resolve(name).toString()));
+            Config config = ConfigReader.read(
+                    "demo",
+                    yaml,
+                    Map.of(
+                            ConfigReader.variable("store.dataDir"),
+                            folder.resolve(name).toString()));
             running.put(name, Sidecar.start(config, keyring, "demo", List.of()));
         } catch (ConfigException | StoreException | IllegalArgumentException e) {
             throw new IOException(name + " does not start: " + e.getMessage(), e);
@@ -95,14 +100,20 @@ final class ExchangeAgents implements AutoCloseable {
 
     /** Returns the name of the agent that leads a shard now. */
     Optional<String> leader(int shard) {
-        return running.values().stream().flatMap(agent -> ledger(agent).status().shards().stream())
+        return running.values().stream()
+                .flatMap(agent -> ledger(agent).status().shards().stream())
                 .filter(one -> one.shard() == shard && one.part() == LedgerStatus.Part.LEADER)
-                .map(LedgerStatus.OfShard::leader).findAny();
+                .map(LedgerStatus.OfShard::leader)
+                .findAny();
     }
 
     /** Returns the ledger at one of the running agents. */
     Ledger ledger() {
-        return NAMES.stream().map(running::get).filter(Objects::nonNull).findFirst().map(ExchangeAgents::ledger)
+        return NAMES.stream()
+                .map(running::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(ExchangeAgents::ledger)
                 .orElseThrow(() -> new LedgerException(LedgerException.Reason.UNAVAILABLE, "no agent runs"));
     }
 

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.demo;
 
 import io.murmur.config.Config;
-import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.exchange.ExchangeAudit;
 import io.murmur.ledger.exchange.TradingFloor;
+import io.murmur.sidecar.log.Console;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
@@ -20,11 +21,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import java.util.concurrent.FutureTask;
-import io.murmur.sidecar.log.Console;
 
 /** Trades on the ledger's example state machine while leaders are stopped, then audits the books. */
-@Command(name = "exchange", description = "Trade 15 symbols on a ledger of nine agents while its leaders are stopped, then audit the books.")
+@Command(
+        name = "exchange",
+        description =
+                "Trade 15 symbols on a ledger of nine agents while its leaders are stopped, then audit the books.")
 final class ExchangeCommand implements Callable<Integer> {
     private static final int TURN_SECONDS = 3;
 
@@ -34,7 +36,10 @@ final class ExchangeCommand implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "N", description = "How long to trade (default: 20).")
     private int seconds = 20;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Orders a second, for all shards together (default: 600).")
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Orders a second, for all shards together (default: 600).")
     private int rate = 600;
 
     @Option(names = "--seed", paramLabel = "N", description = "Chooses the orders (default: 1).")
@@ -48,7 +53,8 @@ final class ExchangeCommand implements Callable<Integer> {
         if (seconds < 1 || rate < 1) {
             throw new ParameterException(spec.commandLine(), "--seconds and --rate must be at least 1.");
         }
-        try (Console _ = Console.install(spec.commandLine().getErr(), new Config.Log(Config.LogFormat.PLAIN, Config.LogLevel.ERROR));
+        try (Console _ = Console.install(
+                        spec.commandLine().getErr(), new Config.Log(Config.LogFormat.PLAIN, Config.LogLevel.ERROR));
                 ExchangeAgents agents = new ExchangeAgents()) {
             Runtime.getRuntime().addShutdownHook(new Thread(agents::close));
             found(agents);
@@ -72,7 +78,8 @@ final class ExchangeCommand implements Callable<Integer> {
         }
     }
 
-    private void trade(ExchangeAgents agents, TradingFloor floor) throws IOException, InterruptedException, ExecutionException {
+    private void trade(ExchangeAgents agents, TradingFloor floor)
+            throws IOException, InterruptedException, ExecutionException {
         say("\n2  Traders send " + rate + " orders a second. Some trade in two books at once, or in neither.");
         long began = System.nanoTime();
         FutureTask<Boolean> trading = new FutureTask<>(() -> {
@@ -86,14 +93,23 @@ final class ExchangeCommand implements Callable<Integer> {
             String news = "";
             if (stopped.isPresent()) {
                 agents.start(stopped.get());
-                news = stopped.get() + " is back" + agents.leader(shard).map(name -> ", and " + name + " leads").orElse("");
+                news = stopped.get() + " is back"
+                        + agents.leader(shard)
+                                .map(name -> ", and " + name + " leads")
+                                .orElse("");
                 stopped = Optional.empty();
             } else if (!calm && turn % 2 == 0) {
                 stopped = agents.leader(shard);
                 stopped.ifPresent(agents::stop);
-                news = stopped.map(name -> name + ", the leader of shard " + shard + ", is stopped").orElse("");
+                news = stopped.map(name -> name + ", the leader of shard " + shard + ", is stopped")
+                        .orElse("");
             }
-            say(String.format(Locale.ROOT, "   %3.0f s %,9d orders   %s", (System.nanoTime() - began) / 1e9, floor.orders(), news));
+            say(String.format(
+                    Locale.ROOT,
+                    "   %3.0f s %,9d orders   %s",
+                    (System.nanoTime() - began) / 1e9,
+                    floor.orders(),
+                    news));
         }
     }
 
@@ -109,9 +125,17 @@ final class ExchangeCommand implements Callable<Integer> {
     private int audit(TradingFloor floor) {
         say("\n3  The books are compared with what the traders were told.");
         ExchangeAudit audit = floor.audit();
-        say(String.format(Locale.ROOT, "   %,d orders, %,d fills, %,d trades across books", audit.orders(), audit.fills(), audit.swaps()));
+        say(String.format(
+                Locale.ROOT,
+                "   %,d orders, %,d fills, %,d trades across books",
+                audit.orders(),
+                audit.fills(),
+                audit.swaps()));
         audit.faults().forEach(fault -> say("   " + fault));
-        say(audit.faults().isEmpty() ? "\nDone: the books balance, and no order was lost or doubled." : "\nFAILED  the books are wrong");
+        say(
+                audit.faults().isEmpty()
+                        ? "\nDone: the books balance, and no order was lost or doubled."
+                        : "\nFAILED  the books are wrong");
         return audit.faults().isEmpty() ? 0 : 1;
     }
 

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The swarm as the ledger sees it. Each agent of the ledger gossips a card, and the swarm's membership says whether it lives.
  *
@@ -70,7 +71,8 @@ final class LedgerCards implements LedgerSwarm {
     public List<LedgerSwarm.Announced> agents() {
         View view = node.view();
         List<Entry> cards = gossip.entries(view, LedgerGossip.CARD);
-        cards.removeIf(card -> card.owner() == node.self().id() && !view.isShown(card)); // so that it is announced again
+        cards.removeIf(
+                card -> card.owner() == node.self().id() && !view.isShown(card)); // so that it is announced again
         cards.sort(Comparator.comparing((Entry card) -> lives(view, card)).thenComparingLong(Entry::version));
         Map<String, LedgerSwarm.Announced> byName = new TreeMap<>();
         for (Entry card : cards) {
@@ -78,7 +80,10 @@ final class LedgerCards implements LedgerSwarm {
             int begin = value.length == 0 ? 1 : 1 + Byte.toUnsignedInt(value[0]);
             if (begin < value.length) {
                 String name = new String(value, 1, begin - 1, StandardCharsets.UTF_8);
-                byName.put(name, new LedgerSwarm.Announced(name, lives(view, card), Bytes.copyOf(value, begin, value.length - begin)));
+                byName.put(
+                        name,
+                        new LedgerSwarm.Announced(
+                                name, lives(view, card), Bytes.copyOf(value, begin, value.length - begin)));
             }
         }
         return List.copyOf(byName.values());
@@ -92,7 +97,9 @@ final class LedgerCards implements LedgerSwarm {
 
     @Override
     public List<Bytes> secrets() {
-        return keys.get().encoded().stream().map(key -> Bytes.of(Base64.getDecoder().decode(key))).toList();
+        return keys.get().encoded().stream()
+                .map(key -> Bytes.of(Base64.getDecoder().decode(key)))
+                .toList();
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+
 /** Finds the entries that agents gossip about the ledger. Each has one writer, and a name that no application can write. */
 public final class LedgerGossip implements Observer {
     private static final String PREFIX = OwnedName.RESERVED + "ledger/";
@@ -51,11 +52,11 @@ public final class LedgerGossip implements Observer {
 
     @Override
     public void event(Event event) {
-            switch (event) {
-                case Event.EntryWritten written -> learn(written.entry());
-                case Event.EntryApplied applied -> learn(applied.entry());
-                default -> {}
-            }
+        switch (event) {
+            case Event.EntryWritten written -> learn(written.entry());
+            case Event.EntryApplied applied -> learn(applied.entry());
+            default -> {}
+        }
     }
 
     void learn(Entry entry) {
@@ -68,7 +69,9 @@ public final class LedgerGossip implements Observer {
     /** Returns the name in a key that one agent writes by itself. Empty for any other key. */
     static String name(byte[] key) {
         OwnedName owned = OwnedName.read(key);
-        return owned != null && owned.isReserved() && owned.writers().size() == 1 ? new String(owned.name(), StandardCharsets.UTF_8) : "";
+        return owned != null && owned.isReserved() && owned.writers().size() == 1
+                ? new String(owned.name(), StandardCharsets.UTF_8)
+                : "";
     }
 
     /** Returns the entries whose names have a prefix, with those that have ended and are not deleted yet. */
@@ -86,7 +89,9 @@ public final class LedgerGossip implements Observer {
     /** Forgets places without an entry. New places are spared, because an event comes before the view that shows it. */
     void sweep(View view) {
         long old = System.nanoTime() - TimeUnit.MINUTES.toNanos(10);
-        places.entrySet().removeIf(place -> place.getValue().nanos - old < 0 && view.state().get(place.getKey()) == null);
+        places.entrySet()
+                .removeIf(place ->
+                        place.getValue().nanos - old < 0 && view.state().get(place.getKey()) == null);
     }
 
     /**
@@ -95,8 +100,12 @@ public final class LedgerGossip implements Observer {
      * @param ttl how long it stays in a tree, where only an agent's own group sees its death
      */
     static CompletableFuture<Outcome> write(Node node, String name, Bytes value, Duration ttl) {
-        byte[] key = OwnedName.of(List.of(node.writer()), name.getBytes(StandardCharsets.UTF_8)).key();
+        byte[] key = OwnedName.of(List.of(node.writer()), name.getBytes(StandardCharsets.UTF_8))
+                .key();
         Lifetime lifetime = node.config().hierarchical() ? new Lifetime(ttl.toMillis(), false) : new Lifetime(0, true);
-        return node.write(new EntryDraft(Bytes.of(key), new EntryDraft.Value(value), Scope.SWARM, lifetime), Condition.NONE, Creation.UNTRACED);
+        return node.write(
+                new EntryDraft(Bytes.of(key), new EntryDraft.Value(value), Scope.SWARM, lifetime),
+                Condition.NONE,
+                Creation.UNTRACED);
     }
 }

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+
 /** An agent's part in the ledger, connected to its gossip, health, log and telemetry. */
 public final class LedgerHost implements AutoCloseable {
     private static final Logger LOG = System.getLogger(LedgerHost.class.getName());
@@ -57,7 +58,10 @@ public final class LedgerHost implements AutoCloseable {
         LedgerLines.follow(node.config().log());
         node.view().state().forEach(Scope.SWARM, gossip::learn);
         try {
-            this.member = LedgerNode.start(settings(node), cards, MachineJars.load(node.config().ledger().machines()));
+            this.member = LedgerNode.start(
+                    settings(node),
+                    cards,
+                    MachineJars.load(node.config().ledger().machines()));
         } catch (IOException e) {
             throw new IllegalArgumentException("ledger: " + e.getMessage(), e);
         }
@@ -69,13 +73,27 @@ public final class LedgerHost implements AutoCloseable {
         Config config = node.config();
         LedgerKnobs knobs = config.ledger();
         InetSocketAddress bind = HostPort.parse(knobs.bind()).resolve();
-        InetSocketAddress reached = bind.getAddress().isAnyLocalAddress() ? Addresses.socket(node.self().address()) : bind;
+        InetSocketAddress reached = bind.getAddress().isAnyLocalAddress()
+                ? Addresses.socket(node.self().address())
+                : bind;
         String host = knobs.advertise().isEmpty() ? reached.getAddress().getHostAddress() : knobs.advertise();
-        return new LedgerSettings(node.self().name(), config.agent().zone(), bind, HostPort.parse(host, bind.getPort()).toString(),
-                Path.of(config.store().dataDir(), "ledger"), knobs.durable(),
-                new LedgerSettings.Layout(knobs.founders(), knobs.shards(), knobs.replicas(), knobs.shardSize().bytes()),
-                new LedgerSettings.Pacing(Duration.ofNanos(knobs.electionTimeout().nanos()), Duration.ofNanos(knobs.deadline().nanos()),
-                        Duration.ofNanos(knobs.replaceAfter().nanos()), knobs.snapshotEntries()));
+        return new LedgerSettings(
+                node.self().name(),
+                config.agent().zone(),
+                bind,
+                HostPort.parse(host, bind.getPort()).toString(),
+                Path.of(config.store().dataDir(), "ledger"),
+                knobs.durable(),
+                new LedgerSettings.Layout(
+                        knobs.founders(),
+                        knobs.shards(),
+                        knobs.replicas(),
+                        knobs.shardSize().bytes()),
+                new LedgerSettings.Pacing(
+                        Duration.ofNanos(knobs.electionTimeout().nanos()),
+                        Duration.ofNanos(knobs.deadline().nanos()),
+                        Duration.ofNanos(knobs.replaceAfter().nanos()),
+                        knobs.snapshotEntries()));
     }
 
     private void observe(LedgerEvent event) {
@@ -119,7 +137,10 @@ public final class LedgerHost implements AutoCloseable {
         if (troubles.isEmpty()) {
             node.troubles().end(Trouble.LEDGER, "the ledger is well");
         } else {
-            node.troubles().begin(Trouble.LEDGER, troubles.stream().map(LedgerTrouble::message).collect(Collectors.joining("; ")));
+            node.troubles()
+                    .begin(
+                            Trouble.LEDGER,
+                            troubles.stream().map(LedgerTrouble::message).collect(Collectors.joining("; ")));
         }
         for (LedgerTrouble trouble : troubles) {
             if (!causes.isEmpty() && !causes.contains(trouble.cause())) {

@@ -25,11 +25,17 @@ final class LedgerLines {
     static void log(LedgerEvent event) {
         switch (event) {
             case LedgerEvent.Joined it -> LOG.info("this agent is in the ledger " + it.ledger());
-            case LedgerEvent.LeaderChanged it -> LOG.info(it.leader() + " leads shard " + it.shard() + " in term " + it.term());
-            case LedgerEvent.Moved it -> LOG.info("a replica of shard " + it.shard() + " has moved from " + it.from() + " to " + it.to());
-            case LedgerEvent.SnapshotInstalled it -> LOG.info("shard " + it.shard() + " has received a snapshot of " + it.bytes() + " bytes");
-            case LedgerEvent.SnapshotTaken it -> LOG.fine("shard " + it.shard() + " has written a snapshot of " + it.bytes() + " bytes");
-            case LedgerEvent.Recovered it -> LOG.info("shard " + it.shard() + " has " + (it.committed() ? "committed" : "aborted") + " a transaction that its agent left open");
+            case LedgerEvent.LeaderChanged it ->
+                LOG.info(it.leader() + " leads shard " + it.shard() + " in term " + it.term());
+            case LedgerEvent.Moved it ->
+                LOG.info("a replica of shard " + it.shard() + " has moved from " + it.from() + " to " + it.to());
+            case LedgerEvent.SnapshotInstalled it ->
+                LOG.info("shard " + it.shard() + " has received a snapshot of " + it.bytes() + " bytes");
+            case LedgerEvent.SnapshotTaken it ->
+                LOG.fine("shard " + it.shard() + " has written a snapshot of " + it.bytes() + " bytes");
+            case LedgerEvent.Recovered it ->
+                LOG.info("shard " + it.shard() + " has " + (it.committed() ? "committed" : "aborted")
+                        + " a transaction that its agent left open");
             case LedgerEvent.Committed _, LedgerEvent.Applied _, LedgerEvent.Rooted _, LedgerEvent.Troubled _ -> {}
         }
     }

@@ -13,9 +13,9 @@ import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.ProofCheck;
+import io.murmur.sidecar.security.ProofCheck.Finding;
 import java.util.Base64;
 import java.util.List;
-import io.murmur.sidecar.security.ProofCheck.Finding;
 
 /** Checks the chain from a key of the ledger to a swarm root, without an agent. */
 public final class LedgerProofCheck {
@@ -35,7 +35,9 @@ public final class LedgerProofCheck {
         }
         Hasher hasher = new Hasher();
         byte[] bytes = Base64.getDecoder().decode(entry);
-        if (!(Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT) instanceof Entry.Decoding.Decoded(Entry note)) || !tells(note, proof.root())) {
+        if (!(Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT)
+                        instanceof Entry.Decoding.Decoded(Entry note))
+                || !tells(note, proof.root())) {
             return no("the gossiped entry does not tell the root of this shard");
         }
         Finding anchored = ProofCheck.check(Scope.SWARM, note.keyBytes(), path, entry, swarmRoot);
@@ -52,7 +54,8 @@ public final class LedgerProofCheck {
 
     /** An application can write the same text, but not under such a name. */
     private static boolean tells(Entry note, LedgerRoot root) {
-        return note.kind() == Kind.INLINE && LedgerGossip.name(note.keyBytes()).startsWith(LedgerGossip.ROOT)
+        return note.kind() == Kind.INLINE
+                && LedgerGossip.name(note.keyBytes()).startsWith(LedgerGossip.ROOT)
                 && Bytes.of(note.value()).equals(LedgerRoots.note(root));
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps the roots of shards in the gossiped state. An agent has one entry for each shard that it has led, and one for its last
  * proof, however many batches there are.
@@ -39,7 +40,8 @@ public final class LedgerRoots {
 
     /** Returns the value of the entry that tells a root. Verifiers compare it byte for byte. */
     static Bytes note(LedgerRoot root) {
-        String text = "ledger " + root.ledger() + " shard " + root.shard() + " of " + root.shards() + " position " + root.position() + " root " + root.hash().hex();
+        String text = "ledger " + root.ledger() + " shard " + root.shard() + " of " + root.shards() + " position "
+                + root.position() + " root " + root.hash().hex();
         return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -51,11 +53,12 @@ public final class LedgerRoots {
     /** Writes the newest roots. A refused one stays for the next look. */
     void look() {
         untold.forEach((shard, root) -> {
-            var _ = LedgerGossip.write(node, LedgerGossip.ROOT + shard, note(root), TREE_TTL).thenAccept(outcome -> {
-                if (outcome instanceof Outcome.Written) {
-                    untold.remove(shard, root);
-                }
-            });
+            var _ = LedgerGossip.write(node, LedgerGossip.ROOT + shard, note(root), TREE_TTL)
+                    .thenAccept(outcome -> {
+                        if (outcome instanceof Outcome.Written) {
+                            untold.remove(shard, root);
+                        }
+                    });
         });
     }
 

@@ -3,10 +3,10 @@ package io.murmur.sidecar.ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.schema.MurmurAttributes.LedgerCause;
 import io.murmur.telemetry.LedgerGauges;
 import io.murmur.telemetry.LedgerSignals;
 import java.util.stream.Collectors;
-import io.murmur.schema.MurmurAttributes.LedgerCause;
 
 /** Turns the ledger's events and status into signals. */
 final class LedgerTelemetry {
@@ -14,8 +14,10 @@ final class LedgerTelemetry {
 
     static void record(LedgerEvent event, LedgerSignals signals) {
         switch (event) {
-            case LedgerEvent.Committed it -> signals.committed(new LedgerSignals.Work(it.shard(), it.index(), it.nanos(), it.traces()));
-            case LedgerEvent.Applied it -> signals.applied(new LedgerSignals.Work(it.shard(), it.index(), it.nanos(), it.traces()));
+            case LedgerEvent.Committed it ->
+                signals.committed(new LedgerSignals.Work(it.shard(), it.index(), it.nanos(), it.traces()));
+            case LedgerEvent.Applied it ->
+                signals.applied(new LedgerSignals.Work(it.shard(), it.index(), it.nanos(), it.traces()));
             case LedgerEvent.LeaderChanged it -> signals.leaderChanged(it.shard());
             case LedgerEvent.Moved it -> signals.moved(it.shard());
             default -> {} // the gauges show what the others change
@@ -24,13 +26,24 @@ final class LedgerTelemetry {
 
     static LedgerGauges.Reading read(LedgerStatus status) {
         return new LedgerGauges.Reading(
-                status.shards().stream().filter(shard -> shard.part() != LedgerStatus.Part.NONE).map(LedgerTelemetry::replica).toList(),
+                status.shards().stream()
+                        .filter(shard -> shard.part() != LedgerStatus.Part.NONE)
+                        .map(LedgerTelemetry::replica)
+                        .toList(),
                 status.troubles().stream().map(LedgerTelemetry::cause).collect(Collectors.toSet()));
     }
 
     private static LedgerGauges.OfReplica replica(LedgerStatus.OfShard it) {
-        return new LedgerGauges.OfReplica(it.shard(), it.part() == LedgerStatus.Part.LEADER, it.term(), it.commitIndex(),
-                it.appliedIndex(), it.bytes(), it.snapshotBytes(), it.sessions(), it.openTransactions());
+        return new LedgerGauges.OfReplica(
+                it.shard(),
+                it.part() == LedgerStatus.Part.LEADER,
+                it.term(),
+                it.commitIndex(),
+                it.appliedIndex(),
+                it.bytes(),
+                it.snapshotBytes(),
+                it.sessions(),
+                it.openTransactions());
     }
 
     private static LedgerCause cause(LedgerTrouble trouble) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
+
 /** Finds the state machines that an agent runs. */
 final class MachineJars {
     private MachineJars() {}
@@ -32,10 +33,14 @@ final class MachineJars {
 
     private static List<LedgerMachine> provided(String jar) {
         try {
-            ClassLoader loader = new URLClassLoader(new URL[] {Path.of(jar).toUri().toURL()}, LedgerMachine.class.getClassLoader());
-            List<LedgerMachine> found = ServiceLoader.load(LedgerMachine.class, loader).stream().map(ServiceLoader.Provider::get).toList();
+            ClassLoader loader =
+                    new URLClassLoader(new URL[] {Path.of(jar).toUri().toURL()}, LedgerMachine.class.getClassLoader());
+            List<LedgerMachine> found = ServiceLoader.load(LedgerMachine.class, loader).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .toList();
             if (found.isEmpty()) {
-                throw new IllegalArgumentException("ledger.machines: " + jar + " is no jar with META-INF/services/" + LedgerMachine.class.getName());
+                throw new IllegalArgumentException("ledger.machines: " + jar + " is no jar with META-INF/services/"
+                        + LedgerMachine.class.getName());
             }
             return found;
         } catch (MalformedURLException | ServiceConfigurationError | LinkageError e) {

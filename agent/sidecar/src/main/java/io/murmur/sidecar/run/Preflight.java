@@ -43,7 +43,9 @@ public final class Preflight {
         access(config.api());
         if (config.ledger().enabled()) {
             resolve("ledger.bind", HostPort.parse(config.ledger().bind()));
-            config.ledger().machines().forEach(jar -> refuse(!Files.isReadable(Path.of(jar)), "ledger.machines: cannot read " + jar));
+            config.ledger()
+                    .machines()
+                    .forEach(jar -> refuse(!Files.isReadable(Path.of(jar)), "ledger.machines: cannot read " + jar));
         }
         if (!config.api().health().isEmpty()) {
             resolve("api.health", HostPort.parse(config.api().health()));

@@ -1,7 +1,5 @@
 package io.murmur.sidecar.run;
 
-import io.murmur.sidecar.ledger.LedgerGossip;
-import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
 import io.murmur.protocol.agent.Agent;
@@ -16,6 +14,8 @@ import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.dns.DnsServer;
 import io.murmur.sidecar.handler.Handlers;
 import io.murmur.sidecar.health.Troubles;
+import io.murmur.sidecar.ledger.LedgerGossip;
+import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.sidecar.log.IsolationWatch;
 import io.murmur.sidecar.node.MemoryTrouble;
 import io.murmur.sidecar.node.Node;
@@ -171,8 +171,13 @@ public final class Sidecar implements AutoCloseable {
         return room;
     }
 
-    private static LedgerHost joinLedger(Node node, LedgerGossip cards, Operations operations, @Nullable Signals signals) {
-        return new LedgerHost(node, cards, operations.keys()::ring, signals == null ? null : signals.ledger(node.config().telemetry()));
+    private static LedgerHost joinLedger(
+            Node node, LedgerGossip cards, Operations operations, @Nullable Signals signals) {
+        return new LedgerHost(
+                node,
+                cards,
+                operations.keys()::ring,
+                signals == null ? null : signals.ledger(node.config().telemetry()));
     }
 
     private void followLedger() {
@@ -238,7 +243,12 @@ public final class Sidecar implements AutoCloseable {
     }
 
     private static void abandon(
-            @Nullable Node node, Store store, EventLoopGroup loop, @Nullable Signals signals, @Nullable DnsServer dns, @Nullable LedgerHost ledger) {
+            @Nullable Node node,
+            Store store,
+            EventLoopGroup loop,
+            @Nullable Signals signals,
+            @Nullable DnsServer dns,
+            @Nullable LedgerHost ledger) {
         if (ledger != null) {
             ledger.close();
         }

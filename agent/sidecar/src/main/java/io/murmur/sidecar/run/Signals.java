@@ -1,6 +1,5 @@
 package io.murmur.sidecar.run;
 
-import io.murmur.telemetry.LedgerSignals;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.TelemetryKnobs;
@@ -19,6 +18,7 @@ import io.murmur.telemetry.CollectorNames;
 import io.murmur.telemetry.ExportSettings;
 import io.murmur.telemetry.FollowSettings;
 import io.murmur.telemetry.Holdings;
+import io.murmur.telemetry.LedgerSignals;
 import io.murmur.telemetry.Loss;
 import io.murmur.telemetry.MetricSet;
 import io.murmur.telemetry.Pipeline;

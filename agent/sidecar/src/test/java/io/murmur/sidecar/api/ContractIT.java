@@ -78,7 +78,8 @@ class ContractIT {
         String query = request.equals("DELETE /v1/entries") ? "?prefix=a/" : "";
         HttpRequest.Builder builder = api.request(path + query).method(method, BodyPublishers.ofString(body(request)));
         HttpResponse<String> answer = api.send(builder);
-        boolean isMissing = path.contains("/0") || path.matches("/v1/(questions|voters|epoch|revocations|ledger.*|sessions)");
+        boolean isMissing =
+                path.contains("/0") || path.matches("/v1/(questions|voters|epoch|revocations|ledger.*|sessions)");
         boolean hasNoKeyFile = request.equals("POST /v1/keys");
         int status = answer.statusCode() == 204 ? 200 : answer.statusCode(); // some have nothing to say
         assertEquals(isMissing ? 404 : hasNoKeyFile ? 409 : 200, status, () -> request + ": " + answer.body());

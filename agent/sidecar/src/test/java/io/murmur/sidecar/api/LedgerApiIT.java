@@ -1,9 +1,16 @@
 package io.murmur.sidecar.api;
 
-import io.murmur.sidecar.access.AccessRole;
+import static io.murmur.sidecar.api.Requests.assertProblem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.PartitionRecords;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.api.Documents.EntriesDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeysDocument;
@@ -22,19 +29,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
-import io.murmur.protocol.wire.Bytes;
-import static io.murmur.sidecar.api.Requests.assertProblem;
 
 /** The routes of the ledger, at one agent of a tree. Every answer is held against the API's description. */
 @Timeout(120)
@@ -68,7 +69,15 @@ public class LedgerApiIT {
             out.write(Echo.class.getName().getBytes(StandardCharsets.UTF_8));
         }
         swarm = new LocalLedger(folder, "ada");
-        api = Requests.to(swarm.start("ada", Map.of("swarm.topology", "hierarchical", "ledger.machines", jar.toString(), "api.audit", folder.resolve("audit").toString())));
+        api = Requests.to(swarm.start(
+                "ada",
+                Map.of(
+                        "swarm.topology",
+                        "hierarchical",
+                        "ledger.machines",
+                        jar.toString(),
+                        "api.audit",
+                        folder.resolve("audit").toString())));
         swarm.awaitLeaders();
     }
 
@@ -91,7 +100,8 @@ public class LedgerApiIT {
     }
 
     private static HttpResponse<String> putIf(String header, String tag) throws Exception {
-        return api.send(api.request("/v1/ledger/a/b").header(header, tag).PUT(BodyPublishers.ofByteArray(new byte[] {-1})));
+        return api.send(
+                api.request("/v1/ledger/a/b").header(header, tag).PUT(BodyPublishers.ofByteArray(new byte[] {-1})));
     }
 
     private static String session() throws Exception {
@@ -104,7 +114,8 @@ public class LedgerApiIT {
         assertProblem(412, putIf("If-None-Match", "*"));
         assertEquals(200, putIf("If-Match", tag).statusCode());
         assertProblem(412, putIf("If-Match", tag));
-        assertEquals("/w==", read(api.get("/v1/ledger/a/b"), LedgerKeyDocument.class).valueBase64());
+        assertEquals(
+                "/w==", read(api.get("/v1/ledger/a/b"), LedgerKeyDocument.class).valueBase64());
         assertEquals(200, api.delete("/v1/ledger/a/b").statusCode());
         assertProblem(404, api.get("/v1/ledger/a/b"));
     }
@@ -112,9 +123,15 @@ public class LedgerApiIT {
     @Test
     void aTransactionIsWholeOrNothingAndIsRecorded() throws Exception {
         String writes = "{'op':'add','key':'n','amount':2},{'op':'call','machine':'echo','key':'p','value':'hi'}";
-        assertEquals(2, transact(writes + ",{'op':'expect','key':'none','value':'x'}").refusedStep());
+        assertEquals(
+                2,
+                transact(writes + ",{'op':'expect','key':'none','value':'x'}").refusedStep());
         assertNull(transact(writes).results().getLast().value());
-        assertEquals(List.of("4", "hi"), transact(writes).results().stream().map(LedgerKeyDocument::value).toList());
+        assertEquals(
+                List.of("4", "hi"),
+                transact(writes).results().stream()
+                        .map(LedgerKeyDocument::value)
+                        .toList());
         assertTrue(Files.readString(folder.resolve("audit")).contains("\"keys\":[\"n\",\"p\"]"));
     }
 
@@ -146,21 +163,34 @@ public class LedgerApiIT {
 
         assertEquals(204, api.delete("/v1/sessions/" + first).statusCode());
         assertProblem(404, api.put("/v1/sessions/" + first, ""));
-        assertTrue(read(api.put(take + third + "&wait=1m", ""), PermitDocument.class).token() > token);
+        assertTrue(read(api.put(take + third + "&wait=1m", ""), PermitDocument.class)
+                        .token()
+                > token);
         assertFalse(transact(fenced).committed());
         assertEquals(204, api.delete("/v1/locks/pool?session=" + third).statusCode());
-        assertEquals(1, read(api.get("/v1/locks/pool"), LockDocument.class).holders().size());
-        assertEquals(2, read(api.get("/v1/sessions"), SessionsDocument.class).sessions().size());
+        assertEquals(
+                1, read(api.get("/v1/locks/pool"), LockDocument.class).holders().size());
+        assertEquals(
+                2,
+                read(api.get("/v1/sessions"), SessionsDocument.class).sessions().size());
     }
 
     @Test
     void manyRootsTakeFewGossipedEntries() throws Exception {
         for (int i = 0; i < 12; i++) {
             api.put("/v1/ledger/proved" + i, "value");
-            assertEquals("present", read(api.get("/v1/ledger-proofs/proved" + i), LedgerProofDocument.class).anchor().verdict());
+            assertEquals(
+                    "present",
+                    read(api.get("/v1/ledger-proofs/proved" + i), LedgerProofDocument.class)
+                            .anchor()
+                            .verdict());
         }
-        int shards = read(api.get("/v1/ledger-status"), LedgerStatusDocument.class).shards().size();
-        int entries = read(api.get("/v1/entries?writers=self&prefix=murmur/ledger/root/"), EntriesDocument.class).entries().size();
+        int shards = read(api.get("/v1/ledger-status"), LedgerStatusDocument.class)
+                .shards()
+                .size();
+        int entries = read(api.get("/v1/entries?writers=self&prefix=murmur/ledger/root/"), EntriesDocument.class)
+                .entries()
+                .size();
         assertTrue(entries >= 1 && entries <= shards + 1, entries + " entries");
     }
 
@@ -173,12 +203,26 @@ public class LedgerApiIT {
 
     @Test
     void badInputIsRefusedWithAReason() throws Exception {
-        for (String body : List.of("", "null", "{}", "{'steps':[]}", "{'steps':[null]}", "{'steps':[{'op':'put','key':'k'}]}",
-                "{'steps':[{'op':'put','key':'k','value':'v','version':1}]}", "{'steps':[{'op':'get','kee':'k'}]}",
+        for (String body : List.of(
+                "",
+                "null",
+                "{}",
+                "{'steps':[]}",
+                "{'steps':[null]}",
+                "{'steps':[{'op':'put','key':'k'}]}",
+                "{'steps':[{'op':'put','key':'k','value':'v','version':1}]}",
+                "{'steps':[{'op':'get','kee':'k'}]}",
                 "{'steps':[{'op':'add','key':'k','amount':1.5}]}")) {
             assertProblem(400, post("/v1/ledger", body));
         }
-        for (String path : List.of("ledger/", "ledger/%ff", "ledger/" + "k".repeat(1_025), "ledger/k?deadline=1h", "ledger-watch?since=x", "ledger-proofs/", "locks/")) {
+        for (String path : List.of(
+                "ledger/",
+                "ledger/%ff",
+                "ledger/" + "k".repeat(1_025),
+                "ledger/k?deadline=1h",
+                "ledger-watch?since=x",
+                "ledger-proofs/",
+                "locks/")) {
             assertProblem(400, api.get("/v1/" + path));
         }
         assertProblem(400, api.put("/v1/ledger/k", "v".repeat(LedgerLimits.VALUE_BYTES_MAX + 1)));

@@ -3,7 +3,10 @@ package io.murmur.sidecar.ledger;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerStatusDocument;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.run.Ports;
 import io.murmur.sidecar.run.ProcessSwarm;
+import io.murmur.sidecar.run.Program;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,9 +23,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.murmur.sidecar.run.Program;
-import io.murmur.sidecar.run.Ports;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
 
 /**
  * Measures one durable shard of three agents beside three members of etcd, on one disk. The same clients write 100 bytes to
@@ -35,7 +35,8 @@ class BesideEtcdIT {
     private static final int ROUNDS = Integer.getInteger("ledger.rounds", 3);
     private static final int SECONDS = 3;
 
-    private final List<String> places = Ports.free(12).stream().map(port -> "127.0.0.1:" + port).toList();
+    private final List<String> places =
+            Ports.free(12).stream().map(port -> "127.0.0.1:" + port).toList();
     private final List<String> agents = places.subList(0, 3);
     private final List<String> apis = places.subList(3, 6);
     private final List<String> peers = places.subList(6, 9);
@@ -61,7 +62,12 @@ class BesideEtcdIT {
             programs.add(agent(i, key));
             programs.add(member(i, etcd));
         }
-        programs.getFirst().await("a first write", () -> Ran.of("ledger", "put", "first", "1", "--api=" + apis.getFirst()).code() == 0);
+        programs.getFirst()
+                .await(
+                        "a first write",
+                        () -> Ran.of("ledger", "put", "first", "1", "--api=" + apis.getFirst())
+                                        .code()
+                                == 0);
         programs.getLast().awaitAnswer(URI.create("http://" + members.getLast() + "/health"));
         load(clients, "murmur", 8, WARM_SECONDS);
         load(clients, "etcd-json", 8, 1);
@@ -76,18 +82,24 @@ class BesideEtcdIT {
 
     private void load(GoClients clients, String dialect, int count, int seconds) throws Exception {
         String leader = "http://" + (dialect.equals("murmur") ? leadingAgent() : leadingMember());
-        JsonNode figures = GoClients.report(clients.start(List.of("load", dialect, leader, Integer.toString(count), Integer.toString(seconds))));
+        JsonNode figures = GoClients.report(
+                clients.start(List.of("load", dialect, leader, Integer.toString(count), Integer.toString(seconds))));
         System.out.println(dialect + ", " + count + " clients, " + seconds + " s: " + figures);
     }
 
     private String leadingAgent() {
-        String status = Ran.of("ledger", "status", "--json", "--api=" + apis.getFirst()).out();
-        return apis.get(NAMES.indexOf(Json.read(status, LedgerStatusDocument.class).shards().getFirst().leader()));
+        String status =
+                Ran.of("ledger", "status", "--json", "--api=" + apis.getFirst()).out();
+        return apis.get(NAMES.indexOf(Json.read(status, LedgerStatusDocument.class)
+                .shards()
+                .getFirst()
+                .leader()));
     }
 
     private String leadingMember() throws IOException {
         for (String member : members) {
-            try (InputStream metrics = URI.create("http://" + member + "/metrics").toURL().openStream()) {
+            try (InputStream metrics =
+                    URI.create("http://" + member + "/metrics").toURL().openStream()) {
                 if (new String(metrics.readAllBytes(), StandardCharsets.UTF_8).contains("\netcd_server_is_leader 1")) {
                     return member;
                 }
@@ -100,16 +112,48 @@ class BesideEtcdIT {
     private Program agent(int number, String key) throws IOException {
         String name = NAMES.get(number);
         List<String> command = new ArrayList<>(ProcessSwarm.command());
-        Map<String, String> launcher = Map.of("-XX:+UseSerialGC", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=1", "-XX:TieredStopAtLevel=" + Integer.getInteger("ledger.tier", 4), "-Xmx64m", "-Xmx1g");
+        Map<String, String> launcher = Map.of(
+                "-XX:+UseSerialGC",
+                "-XX:+UseG1GC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:TieredStopAtLevel=" + Integer.getInteger("ledger.tier", 4),
+                "-Xmx64m",
+                "-Xmx1g");
         command.replaceAll(word -> launcher.getOrDefault(word, word));
-        command.addAll(List.of("--name=" + name, "--bind=" + agents.get(number), "--join=" + agents.getFirst(), "--api=" + apis.get(number), "--data-dir=" + name));
-        return Program.start(name, folder, command, Map.of("MURMUR_SECURITY_KEYS", key, "MURMUR_LEDGER_BIND", agents.get(number), "MURMUR_LEDGER_FOUNDERS", String.join(",", NAMES)));
+        command.addAll(List.of(
+                "--name=" + name,
+                "--bind=" + agents.get(number),
+                "--join=" + agents.getFirst(),
+                "--api=" + apis.get(number),
+                "--data-dir=" + name));
+        return Program.start(
+                name,
+                folder,
+                command,
+                Map.of(
+                        "MURMUR_SECURITY_KEYS",
+                        key,
+                        "MURMUR_LEDGER_BIND",
+                        agents.get(number),
+                        "MURMUR_LEDGER_FOUNDERS",
+                        String.join(",", NAMES)));
     }
 
     private Program member(int number, String etcd) throws IOException {
-        String cluster = IntStream.range(0, peers.size()).mapToObj(i -> "etcd" + i + "=http://" + peers.get(i)).collect(Collectors.joining(","));
-        return Program.start("etcd" + number, folder, List.of(etcd, "--name=etcd" + number, "--initial-cluster=" + cluster,
-                "--listen-peer-urls=http://" + peers.get(number), "--initial-advertise-peer-urls=http://" + peers.get(number),
-                "--listen-client-urls=http://" + members.get(number), "--advertise-client-urls=http://" + members.get(number)), Map.of());
+        String cluster = IntStream.range(0, peers.size())
+                .mapToObj(i -> "etcd" + i + "=http://" + peers.get(i))
+                .collect(Collectors.joining(","));
+        return Program.start(
+                "etcd" + number,
+                folder,
+                List.of(
+                        etcd,
+                        "--name=etcd" + number,
+                        "--initial-cluster=" + cluster,
+                        "--listen-peer-urls=http://" + peers.get(number),
+                        "--initial-advertise-peer-urls=http://" + peers.get(number),
+                        "--listen-client-urls=http://" + members.get(number),
+                        "--advertise-client-urls=http://" + members.get(number)),
+                Map.of());
     }
 }

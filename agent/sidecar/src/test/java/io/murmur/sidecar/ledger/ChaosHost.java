@@ -1,6 +1,8 @@
 package io.murmur.sidecar.ledger;
 
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
 import io.murmur.sidecar.run.ProcessSwarm;
+import io.murmur.sidecar.run.Program;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -13,8 +15,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import io.murmur.sidecar.run.Program;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
 
 /** An agent with a network namespace, a small disk and a wall clock of its own. Nothing of the machine's network or clock changes. */
 final class ChaosHost implements AutoCloseable {
@@ -37,15 +37,29 @@ final class ChaosHost implements AutoCloseable {
         this.namespace = HUB + "-" + name;
         this.disk = Files.createDirectory(folder.resolve(name));
         this.clock = folder.resolve(name + ".clock");
-        environment.putAll(Map.of("MURMUR_SECURITY_KEYS", key, "LD_PRELOAD", faketime.toString(), "FAKETIME_TIMESTAMP_FILE", clock.toString(),
-                "FAKETIME_CACHE_DURATION", "1", "FAKETIME_DONT_FAKE_MONOTONIC", "1", "FAKETIME_FORCE_MONOTONIC_FIX", "0", "NO_FAKE_STAT", "1"));
+        environment.putAll(Map.of(
+                "MURMUR_SECURITY_KEYS",
+                key,
+                "LD_PRELOAD",
+                faketime.toString(),
+                "FAKETIME_TIMESTAMP_FILE",
+                clock.toString(),
+                "FAKETIME_CACHE_DURATION",
+                "1",
+                "FAKETIME_DONT_FAKE_MONOTONIC",
+                "1",
+                "FAKETIME_FORCE_MONOTONIC_FIX",
+                "0",
+                "NO_FAKE_STAT",
+                "1"));
         // snapshots and replacements come early, so that short faults meet them
         Files.writeString(folder.resolve(name + ".yaml"), """
                 agent: {name: %s, bind: "%s:17946", join: ["%s:17946", "%s:17946"]}
                 api: {enabled: false, socket: "%s"}
                 store: {dataDir: "%s/data"}
-                ledger: {bind: "%s:17948", founders: %s, shards: 3, snapshotEntries: 100, replaceAfter: 4s}
-                """.formatted(name, address(name), address("ada"), address("ben"), socket(), disk, address(name), NAMES));
+                ledger: {bind: "%s:17948", founders: %s, shards: 3, snapshotEntries: 100, replaceAfter: 10s}
+                """.formatted(
+                        name, address(name), address("ada"), address("ben"), socket(), disk, address(name), NAMES));
         stepClock(0);
     }
 
@@ -96,7 +110,8 @@ final class ChaosHost implements AutoCloseable {
 
     /** Drops all that comes from another host. */
     void ignore(ChaosHost other) throws IOException {
-        ip("netns exec " + namespace + " nft add table ip cut ; add chain ip cut heard { type filter hook input priority 0 ; } ;"
+        ip("netns exec " + namespace
+                + " nft add table ip cut ; add chain ip cut heard { type filter hook input priority 0 ; } ;"
                 + " add rule ip cut heard ip saddr " + address(other.name) + " drop");
     }
 

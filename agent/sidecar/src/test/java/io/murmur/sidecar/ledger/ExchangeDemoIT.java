@@ -1,8 +1,10 @@
 package io.murmur.sidecar.ledger;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 @Tag("campaign")
 class ExchangeDemoIT {
     @Test

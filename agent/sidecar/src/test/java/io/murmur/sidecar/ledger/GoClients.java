@@ -1,14 +1,15 @@
 package io.murmur.sidecar.ledger;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.sidecar.run.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.murmur.sidecar.run.Program;
 
 /** The clients and the checker of the campaigns, built from {@code src/test/go} into a folder. */
 record GoClients(Path folder) {
@@ -16,7 +17,14 @@ record GoClients(Path folder) {
     static GoClients build(Path folder) throws Exception {
         String go = Program.onThePath("go");
         run(go, "-C", "src/test/go", "test", ".");
-        run(go, "-C", "src/test/go", "build", "-buildvcs=false", "-o", folder.resolve("clients").toString());
+        run(
+                go,
+                "-C",
+                "src/test/go",
+                "build",
+                "-buildvcs=false",
+                "-o",
+                folder.resolve("clients").toString());
         return new GoClients(folder);
     }
 
@@ -26,7 +34,12 @@ record GoClients(Path folder) {
     }
 
     Process start(List<String> words) throws IOException {
-        return new ProcessBuilder(Stream.concat(Stream.of(folder.resolve("clients").toString()), words.stream()).toList()).directory(folder.toFile()).redirectErrorStream(true).start();
+        return new ProcessBuilder(
+                        Stream.concat(Stream.of(folder.resolve("clients").toString()), words.stream())
+                                .toList())
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
     }
 
     /** Tells clients to finish, and returns what they have counted. */

@@ -1,9 +1,16 @@
 package io.murmur.sidecar.ledger;
 
+import java.nio.charset.StandardCharsets;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.api.LedgerDocuments.ShardDocument;
+import io.murmur.sidecar.run.Program;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +23,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -23,14 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.junit.jupiter.api.Assertions.assertAll;
-import io.murmur.sidecar.run.Program;
 import org.junit.jupiter.api.io.CleanupMode;
-import java.util.Random;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Five real agents suffer faults while ten clients work, and Porcupine checks each history. The agents live on between
@@ -39,7 +41,8 @@ import java.util.Random;
 @Tag("campaign")
 class LedgerChaosIT {
     private static final int HISTORIES = Integer.getInteger("ledger.histories", 100);
-    private static final Path FAKETIME = Path.of(System.getProperty("faketime", "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"));
+    private static final Path FAKETIME =
+            Path.of(System.getProperty("faketime", "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"));
     private static final List<Harm> HARMS = List.of(Harm.values());
 
     private final Random dice = new Random(Long.getLong("ledger.seed", 1));
@@ -50,7 +53,13 @@ class LedgerChaosIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder = Path.of("");
 
-    private enum Harm { CRASH, PAUSE, CUT, FULL_DISK, CLOCK_STEP }
+    private enum Harm {
+        CRASH,
+        PAUSE,
+        CUT,
+        FULL_DISK,
+        CLOCK_STEP
+    }
 
     @BeforeEach
     void build() throws Exception {
@@ -99,17 +108,26 @@ class LedgerChaosIT {
 
     private void awaitWell() throws Exception {
         for (ChaosHost host : hosts) {
-            host.agent().awaitNone(host.name() + " has no trouble", () -> Stream.of(host.status()).filter(status -> status.code() != 0).map(Object::toString).toList());
+            host.agent()
+                    .awaitNone(
+                            host.name() + " has no trouble",
+                            () -> Stream.of(host.status())
+                                    .filter(status -> status.code() != 0)
+                                    .map(Object::toString)
+                                    .toList());
         }
     }
 
     /** One fault meets a leader. In half of the histories a second one meets another agent, which may cost the quorum. */
     private void history(GoClients clients, int number) throws Exception {
         List<ChaosHost> victims = leaderFirst();
-        Process working = clients.start(Stream.concat(Stream.of("history", Integer.toString(number)), hosts.stream().map(ChaosHost::socket)).toList());
+        Process working = clients.start(Stream.concat(
+                        Stream.of("history", Integer.toString(number)),
+                        hosts.stream().map(ChaosHost::socket))
+                .toList());
         try {
             List<AutoCloseable> cures = new ArrayList<>();
-            work(working, 500);
+            assertEquals("", working.inputReader(StandardCharsets.UTF_8).readLine());
             cures.add(inflict(HARMS.get(number % HARMS.size()), victims.getFirst()));
             work(working, dice.nextInt(1_000));
             if (dice.nextBoolean()) {
@@ -119,7 +137,6 @@ class LedgerChaosIT {
             for (AutoCloseable cure : cures) {
                 cure.close();
             }
-            work(working, 700);
             count(GoClients.report(working));
         } finally {
             working.destroyForcibly();
@@ -127,7 +144,8 @@ class LedgerChaosIT {
     }
 
     private List<ChaosHost> leaderFirst() {
-        List<ShardDocument> shards = Json.read(hosts.getFirst().status().out(), LedgerStatusDocument.class).shards();
+        List<ShardDocument> shards = Json.read(hosts.getFirst().status().out(), LedgerStatusDocument.class)
+                .shards();
         String leader = shards.get(dice.nextInt(shards.size())).leader();
         List<ChaosHost> order = new ArrayList<>(hosts);
         Collections.shuffle(order, dice);
@@ -183,14 +201,22 @@ class LedgerChaosIT {
     }
 
     private void count(JsonNode report) {
-        report.properties().forEach(field -> counts.merge(field.getKey(), field.getValue().asInt(), Integer::sum));
+        report.properties()
+                .forEach(field -> counts.merge(field.getKey(), field.getValue().asInt(), Integer::sum));
     }
 
     /** Counts lines of the logs that show what the faults have caused. */
     private void countLines(String... phrases) throws IOException {
         for (ChaosHost host : hosts) {
             for (String phrase : phrases) {
-                counts.merge(phrase, (int) host.agent().log().lines().filter(line -> line.contains(phrase)).count(), Integer::sum);
+                counts.merge(
+                        phrase,
+                        (int) host.agent()
+                                .log()
+                                .lines()
+                                .filter(line -> line.contains(phrase))
+                                .count(),
+                        Integer::sum);
             }
         }
     }

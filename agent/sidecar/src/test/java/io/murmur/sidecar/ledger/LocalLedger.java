@@ -1,10 +1,12 @@
 package io.murmur.sidecar.ledger;
 
-import io.murmur.ledger.api.Ledger;
-import java.util.concurrent.locks.LockSupport;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.murmur.config.ConfigReader;
+import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.sidecar.cli.Murmur;
+import io.murmur.sidecar.run.Ports;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.io.PrintWriter;
@@ -19,8 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.murmur.sidecar.run.Ports;
+import java.util.concurrent.locks.LockSupport;
 
 /** Agents with a ledger of three shards, in this process. Every founder holds every shard. */
 public final class LocalLedger implements AutoCloseable {
@@ -60,7 +61,14 @@ public final class LocalLedger implements AutoCloseable {
                 api: {bind: "127.0.0.1:0"}
                 store: {dataDir: "%s"}
                 ledger: {bind: "127.0.0.1:%s", founders: %s, replicas: %s, shards: 3, deadline: 9s, electionTimeout: 1s}
-                """.formatted(name, port, port == ports.getFirst() ? "" : "'127.0.0.1:" + ports.getFirst() + "'", folder.resolve(name), port, names, names.size());
+                """.formatted(
+                        name,
+                        port,
+                        port == ports.getFirst() ? "" : "'127.0.0.1:" + ports.getFirst() + "'",
+                        folder.resolve(name),
+                        port,
+                        names,
+                        names.size());
         Map<String, String> variables = new HashMap<>();
         settings.forEach((key, value) -> variables.put(ConfigReader.variable(key), value));
         running.put(name, Sidecar.start(ConfigReader.read("ledger.yaml", yaml, variables), keyring, "test", List.of()));
@@ -85,7 +93,8 @@ public final class LocalLedger implements AutoCloseable {
     /** Runs a command against an agent. The words of {@code command} are split at blanks. */
     public Ran at(String name, String command, String... more) {
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
-        words.add("--api=127.0.0.1:" + Objects.requireNonNull(agent(name).api()).bound().getPort());
+        words.add("--api=127.0.0.1:"
+                + Objects.requireNonNull(agent(name).api()).bound().getPort());
         words.addAll(List.of(more));
         return Ran.of(words.toArray(String[]::new));
     }

@@ -1,10 +1,15 @@
 package io.murmur.sidecar.run;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeysDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerProofDocument;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.ledger.LocalLedger;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.run.OtlpReceiver.Told;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,10 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
-import io.murmur.sidecar.run.OtlpReceiver.Told;
 
 /** Three agents found a ledger by gossip, and are used by the commands. */
 @Timeout(180)
@@ -51,10 +52,20 @@ class LedgerSwarmIT {
         receiver = new OtlpReceiver();
         swarm = new LocalLedger(folder, NAMES.toArray(String[]::new));
         for (String name : NAMES) {
-            swarm.start(name, Map.of("telemetry.endpoint", receiver.endpoint(), "telemetry.interval", "500ms", "telemetry.prometheus", "127.0.0.1:" + METRICS.get(NAMES.indexOf(name))));
+            swarm.start(
+                    name,
+                    Map.of(
+                            "telemetry.endpoint",
+                            receiver.endpoint(),
+                            "telemetry.interval",
+                            "500ms",
+                            "telemetry.prometheus",
+                            "127.0.0.1:" + METRICS.get(NAMES.indexOf(name))));
         }
         swarm.awaitLeaders();
-        Observed.send(Observed.request(swarm.agent("ben"), "/v1/ledger/traced").header("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01").PUT(BodyPublishers.ofString("value")));
+        Observed.send(Observed.request(swarm.agent("ben"), "/v1/ledger/traced")
+                .header("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01")
+                .PUT(BodyPublishers.ofString("value")));
     }
 
     @AfterAll
@@ -65,16 +76,21 @@ class LedgerSwarmIT {
 
     @Test
     void whatOneAgentAcknowledgesTheNextOneReads() {
-        String cursor = Json.read(swarm.at("ada", "ledger list --json").done(), LedgerKeysDocument.class).cursor();
+        String cursor = Json.read(swarm.at("ada", "ledger list --json").done(), LedgerKeysDocument.class)
+                .cursor();
         swarm.at("ada", "ledger put colour red --if-version=0").done();
         assertEquals("red", swarm.at("ben", "ledger get colour").done());
         swarm.at("cleo", "ledger cas colour red blue").done();
         assertEquals(1, swarm.at("ada", "ledger cas colour red green").code());
-        assertEquals("colour = blue", swarm.at("ben", "ledger list --prefix=col").done());
+        assertEquals(
+                "colour = blue", swarm.at("ben", "ledger list --prefix=col").done());
         swarm.at("ben", "ledger delete colour").done();
         assertEquals(1, swarm.at("cleo", "ledger get colour").code());
         assertEquals("-5", swarm.at("cleo", "ledger add stock -5").done());
-        assertEquals("put colour = red\nput colour = blue\ndelete colour", swarm.at("cleo", "ledger watch --prefix=col --count=3 --since=" + cursor).done());
+        assertEquals(
+                "put colour = red\nput colour = blue\ndelete colour",
+                swarm.at("cleo", "ledger watch --prefix=col --count=3 --since=" + cursor)
+                        .done());
     }
 
     @Test
@@ -82,7 +98,10 @@ class LedgerSwarmIT {
         Path tokens = Files.createFile(folder.resolve("tokens"));
         // the file comes as @FILE, which must reach the command unread
         String script = "f=${0#@}; mkdir $f.in && echo $MURMUR_LOCK_TOKEN >>$f && sleep 0.1 && rmdir $f.in && exit 7";
-        NAMES.stream().map(name -> lock(name, "job", script, "@" + tokens)).toList().forEach(run -> assertEquals(7, run.join().code(), run.join().err()));
+        NAMES.stream()
+                .map(name -> lock(name, "job", script, "@" + tokens))
+                .toList()
+                .forEach(run -> assertEquals(7, run.join().code(), run.join().err()));
 
         List<Long> seen = Files.readAllLines(tokens).stream().map(Long::valueOf).toList();
         assertEquals(List.copyOf(new TreeSet<>(seen)), seen);
@@ -90,34 +109,49 @@ class LedgerSwarmIT {
     }
 
     private static CompletableFuture<Ran> lock(String agent, String name, String script, String argument) {
-        return CompletableFuture.supplyAsync(() -> swarm.at(agent, "lock --ttl=5m --wait=1m " + name, "--", "sh", "-c", script, argument), Thread.ofPlatform()::start);
+        return CompletableFuture.supplyAsync(
+                () -> swarm.at(agent, "lock --ttl=5m --wait=1m " + name, "--", "sh", "-c", script, argument),
+                Thread.ofPlatform()::start);
     }
 
     @Test
     void aStrangerVerifiesAProofAndNoChangedOne() throws Exception {
         swarm.at("ada", "ledger put price ten").done();
         String proof = swarm.at("ben", "ledger proof price").done();
-        String signers = NAMES.stream().map(name -> swarm.agent(name).node().writer().hex()).collect(Collectors.joining(",", "--signer=", ""));
-        String root = "--root=" + Json.read(proof, LedgerProofDocument.class).anchor().root();
+        String signers = NAMES.stream()
+                .map(name -> swarm.agent(name).node().writer().hex())
+                .collect(Collectors.joining(",", "--signer=", ""));
+        String root =
+                "--root=" + Json.read(proof, LedgerProofDocument.class).anchor().root();
 
         assertTrue(verify(proof, signers).done().startsWith("price = ten"));
         assertTrue(verify(proof, root).done().startsWith("price = ten"));
-        assertTrue(verify(swarm.at("cleo", "ledger proof none").done(), signers).done().startsWith("none is missing"));
+        assertTrue(verify(swarm.at("cleo", "ledger proof none").done(), signers)
+                .done()
+                .startsWith("none is missing"));
         assertEquals(1, verify(proof.replace("\"ten\"", "\"one\""), root).code());
-        assertEquals(1, verify(proof.replace("\"position\":", "\"position\":1"), root).code());
+        assertEquals(
+                1,
+                verify(proof.replace("\"position\":", "\"position\":1"), root).code());
         assertEquals(1, verify(proof, "--root=" + "1".repeat(64)).code());
         assertEquals(1, verify(proof, "--signer=" + "1".repeat(32)).code());
         assertEquals(2, verify("{}", root).code());
     }
 
     private static Ran verify(String proof, String trusted) throws IOException {
-        return Ran.of("ledger", "verify", trusted, Files.writeString(folder.resolve("proof"), proof).toString());
+        return Ran.of(
+                "ledger",
+                "verify",
+                trusted,
+                Files.writeString(folder.resolve("proof"), proof).toString());
     }
 
     @Test
     void theAgentsTellEveryMetricOfTheLedgersDashboard() throws Exception {
         Set<String> untold = new TreeSet<>();
-        Dashboards.panels().stream().filter(panel -> panel.title().startsWith("Murmur / Ledger")).forEach(panel -> untold.addAll(panel.metrics()));
+        Dashboards.panels().stream()
+                .filter(panel -> panel.title().startsWith("Murmur / Ledger"))
+                .forEach(panel -> untold.addAll(panel.metrics()));
         assertTrue(untold.size() > 10);
         for (int port : METRICS) {
             String told = Observed.get(URI.create("http://127.0.0.1:" + port + "/metrics"), "text/plain");
@@ -130,13 +164,24 @@ class LedgerSwarmIT {
     @Order(Integer.MAX_VALUE - 1)
     void oneTraceLeadsFromTheRequestToEveryReplica() throws Exception {
         String route = "PUT /v1/ledger/{key}";
-        receiver.await("the whole trace", () -> spans(route).count() == 1 && spans("replicate").findAny().isPresent() && spans("apply").map(Told::agent).distinct().count() == 3);
+        receiver.await(
+                "the whole trace",
+                () -> spans(route).count() == 1
+                        && spans("replicate").findAny().isPresent()
+                        && spans("apply").map(Told::agent).distinct().count() == 3);
 
-        assertEquals(spans(route).map(Told::id).toList(), Stream.concat(spans("replicate"), spans("apply")).map(Told::parent).distinct().toList());
+        assertEquals(
+                spans(route).map(Told::id).toList(),
+                Stream.concat(spans("replicate"), spans("apply"))
+                        .map(Told::parent)
+                        .distinct()
+                        .toList());
     }
 
     private static Stream<Told> spans(String name) {
-        return receiver.spans().stream().filter(told -> told.trace().equals(TRACE) && told.span().getName().equals(name));
+        return receiver.spans().stream()
+                .filter(told ->
+                        told.trace().equals(TRACE) && told.span().getName().equals(name));
     }
 
     @Test
@@ -149,14 +194,23 @@ class LedgerSwarmIT {
 
         swarm.stop("cleo");
         assertEquals(3, holder.join().code());
-        assertTrue(ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).isEmpty());
+        assertTrue(
+                ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).isEmpty());
         swarm.at("ada", "lock --ttl=5m --wait=1m chief", "--", "true").done();
 
         swarm.stop("ben");
         Sidecar alone = swarm.agent("ada");
-        receiver.await("its health says so", () -> alone.node().troubles().reason(Trouble.LEDGER).contains("no leader"));
+        receiver.await(
+                "its health says so",
+                () -> alone.node().troubles().reason(Trouble.LEDGER).contains("no leader"));
         try (HttpClient http = HttpClient.newHttpClient()) {
-            assertEquals(503, http.send(Observed.request(alone, "/v1/ledger/traced?deadline=200ms").build(), BodyHandlers.discarding()).statusCode());
+            assertEquals(
+                    503,
+                    http.send(
+                                    Observed.request(alone, "/v1/ledger/traced?deadline=200ms")
+                                            .build(),
+                                    BodyHandlers.discarding())
+                            .statusCode());
         }
     }
 }

@@ -1,5 +1,9 @@
 package io.murmur.sidecar.run;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
 import io.murmur.sidecar.security.Keyring;
 import java.net.URI;
 import java.nio.file.Files;
@@ -10,17 +14,19 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
 
 class WithoutLedgerIT {
-    private static final Pattern OF_LEDGER = Pattern.compile("^(io\\.murmur\\.(ledger|sidecar\\.ledger|telemetry\\.Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
+    private static final Pattern OF_LEDGER = Pattern.compile(
+            "^(io\\.murmur\\.(ledger|sidecar\\.ledger|telemetry\\.Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
 
     @Test
     void anAgentWithoutTheLedgerLoadsNoneOfItsClasses(@TempDir Path folder) throws Exception {
         String api = "127.0.0.1:" + Ports.free(1).getFirst();
-        Map<String, String> settings = Map.of("MURMUR_SECURITY_KEYS", Keyring.generate(new SecureRandom()), "JDK_JAVA_OPTIONS", "-Xlog:class+load:file=classes:none");
+        Map<String, String> settings = Map.of(
+                "MURMUR_SECURITY_KEYS",
+                Keyring.generate(new SecureRandom()),
+                "JDK_JAVA_OPTIONS",
+                "-Xlog:class+load:file=classes:none");
         try (Program agent = Launched.start(folder, "ada", settings, "--bind=127.0.0.1:0", "--api=" + api)) {
             agent.awaitAnswer(URI.create("http://" + api + "/v1/health"));
             assertTrue(Ran.of("ledger", "get", "key", "--api=" + api).err().contains("set ledger.bind"));
