@@ -25,7 +25,6 @@ final class JoinedLedger {
     private final List<ReplicaSlot> slots;
     private final LeaderFinder finder;
     private final ShardLanes lanes;
-    private Set<LedgerPeer> stuck = Set.of();
 
     JoinedLedger(NodeContext node, RaftHost host, Charter charter, PeerDesk desk) {
         this.node = node;
@@ -41,7 +40,7 @@ final class JoinedLedger {
     void start(Chores chores) {
         LedgerTrouble.Cause degraded = LedgerTrouble.Cause.DEGRADED;
         chores.repeat("ending late requests", -1, degraded, 50, lanes::expire);
-        chores.repeat("reconnecting", -1, degraded, 1500, this::reconnect);
+        chores.repeat("reconnecting", -1, degraded, 2000, this::keepConnected);
         chores.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers);
         for (ReplicaSlot slot : slots) {
             ShardKeeper keeper = new ShardKeeper(node, slot, lanes);
@@ -54,28 +53,23 @@ final class JoinedLedger {
     }
 
     /**
-     * Renews Raft's connection to a member that answers on another one, but has been silent to all shards for two
-     * rounds. A connection that is only slow to begin is left alone.
+     * Keeps Raft's connections to all fellow members open, so that an election waits for no handshake. One is renewed
+     * if it fails both before and after its member has answered on another.
      */
-    private void reconnect() {
-        Set<LedgerPeer> missed = new HashSet<>();
-        Set<LedgerPeer> heard = new HashSet<>(Set.of(node.self()));
-        for (ReplicaSlot slot : slots) {
-            slot.replica().map(ShardReplica::group).ifPresent(group -> {
-                group.silences()
-                        .forEach((peer, silence) ->
-                                (silence.compareTo(node.electionTimeouts(5)) > 0 ? missed : heard).add(peer));
-                if (slot.isLeaderless()) {
-                    missed.addAll(group.members());
+    private void keepConnected() {
+        Set<LedgerPeer> fellows = new HashSet<>();
+        slots.forEach(slot -> slot.replica()
+                .ifPresent(replica -> fellows.addAll(replica.group().members())));
+        fellows.remove(node.self());
+        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
+            fellows.forEach(peer -> together.execute(() -> {
+                if (!host.probe(peer)
+                        && node.ask(peer, 0, new PeerRequest.ShowCharter()) instanceof PeerReply.Chartered
+                        && !host.probe(peer)) {
+                    host.reconnect(peer);
                 }
-            });
+            }));
         }
-        missed.removeAll(heard);
-        Set<LedgerPeer> before = stuck;
-        missed.removeIf(peer -> !(node.ask(peer, 0, new PeerRequest.ShowCharter()) instanceof PeerReply.Chartered));
-        missed.stream().filter(before::contains).forEach(host::reconnect);
-        missed.removeAll(before);
-        stuck = missed;
     }
 
     private void findOtherLedgers() {

@@ -55,7 +55,7 @@ final class ReplicaSlot {
     }
 
     /** Returns whether a replica here has known no leader for longer than an election takes. */
-    boolean isLeaderless() {
+    private boolean isLeaderless() {
         return System.nanoTime() - ledNanos > node.electionTimeouts(5).toNanos();
     }
 

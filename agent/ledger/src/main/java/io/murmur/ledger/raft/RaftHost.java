@@ -22,6 +22,8 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -31,7 +33,9 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ExitUtils;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /** The Raft server of an agent: one port for all its replicas, which start and stop one by one. */
@@ -118,6 +122,22 @@ public final class RaftHost implements AutoCloseable {
                     GroupManagementRequest.newRemove(ClientId.randomId(), server.getId(), 0, id, false, false)));
         }
         CrashRepair.dropDrafts(folder(settings.directory(), charter, shard));
+    }
+
+    /** Returns whether Raft's connection to a member works. It asks for a vote in no group, which the gate refuses. */
+    public boolean probe(LedgerPeer peer) {
+        var header = RaftRpcRequestProto.newBuilder()
+                .setReplyId(RaftPeerId.valueOf(peer.id()).toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.emptyGroupId()));
+        try {
+            server.getServerRpc()
+                    .requestVote(RequestVoteRequestProto.newBuilder()
+                            .setServerRequest(header)
+                            .build());
+            return true;
+        } catch (IOException | RuntimeException e) {
+            return Status.fromThrowable(e).getCode() == Status.Code.FAILED_PRECONDITION;
+        }
     }
 
     /** Gives up Raft's connection to a member. After a long cut, TCP and gRPC would wait minutes to try it again. */

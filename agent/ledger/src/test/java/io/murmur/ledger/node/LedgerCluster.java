@@ -36,7 +36,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /** Real ledgers on loopback in one process. A map stands for the gossip between them. */
-final class LedgerCluster implements AutoCloseable {
+public final class LedgerCluster implements AutoCloseable {
     static final Bytes SECRET = text("the key of the swarm");
     private static final Logger RATIS = Logger.getLogger("org.apache.ratis");
 
@@ -58,7 +58,7 @@ final class LedgerCluster implements AutoCloseable {
         this.layout = new LedgerSettings.Layout(List.of(founders), shards, Math.min(3, founders.length), 1L << 30);
     }
 
-    static void quieten() {
+    public static void quieten() {
         RATIS.setLevel(Level.parse(System.getProperty("ratis.log", "OFF")));
     }
 
@@ -67,7 +67,7 @@ final class LedgerCluster implements AutoCloseable {
     }
 
     /** Returns a port below those that the system gives to connections, so that it stays free during a restart. */
-    static int freePort() {
+    public static int freePort() {
         int port = ThreadLocalRandom.current().nextInt(10_000, 30_000);
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return port;
