@@ -72,7 +72,7 @@ class BesideEtcdIT {
         load(clients, "murmur", 8, WARM_SECONDS);
         load(clients, "etcd-json", 8, 1);
         for (int round = 0; round < ROUNDS; round++) {
-            for (int count : List.of(1, 64)) {
+            for (int count : List.of(1, 64, 512)) {
                 for (String dialect : List.of("murmur", "etcd-json", "etcd-grpc")) {
                     load(clients, dialect, count, SECONDS);
                 }
