@@ -48,9 +48,7 @@ public record Config(
         Check.that(
                 !services.metrics() || !telemetry.prometheus().isEmpty(),
                 "services.metrics needs telemetry.prometheus: the place that it is about");
-        Check.that(
-                !ledger.enabled() || !store.dataDir.isEmpty(),
-                "ledger.bind needs store.dataDir: the ledger is kept there");
+        
     }
 
     /** The defaults, which suit a local network. */

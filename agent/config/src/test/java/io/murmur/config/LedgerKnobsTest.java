@@ -10,8 +10,7 @@ class LedgerKnobsTest {
     @Test
     void aLedgerThatCouldNotWorkIsRefusedWithItsReason() {
         Map.of(
-                        "bind: '127.0.0.1:17948'",
-                        "needs store.dataDir",
+                        
                         "bind: '127.0.0.1:0'",
                         "fixed port",
                         "founders: [ada, ada, ben]",

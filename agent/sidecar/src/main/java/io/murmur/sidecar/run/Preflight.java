@@ -42,6 +42,8 @@ public final class Preflight {
         }
         access(config.api());
         if (config.ledger().enabled()) {
+            // not a check of the file alone, because an option or a variable often names the folder
+            refuse(config.store().dataDir().isEmpty(), "ledger.bind needs store.dataDir: the ledger is kept there");
             resolve("ledger.bind", HostPort.parse(config.ledger().bind()));
             config.ledger()
                     .machines()
