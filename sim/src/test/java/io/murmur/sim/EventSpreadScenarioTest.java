@@ -13,11 +13,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The longest event reaches 10,000 agents nearly as soon as a short update does. */
+@Tag("campaign")
 class EventSpreadScenarioTest {
     /** An event's key is longer than that of an update in a simulation. */
     private static final int KEY_BYTES = 32;
@@ -52,7 +54,8 @@ class EventSpreadScenarioTest {
         Bytes payload = Bytes.of(new byte[SwarmEvent.PAYLOAD_BYTES_MAX]);
         int bytes = new SwarmEvent("deploy", payload, Audience.ALL, null).encode().length + KEY_BYTES;
         int update = rounds(seed, "");
-        int event = rounds(seed, "workload: {valueBytes: " + bytes + "}\n");
+        int event = rounds(seed, "workload: {ending: 1, ttlMillis: 10000, valueBytes: " + bytes + "}\n");
+        System.out.printf("seed %d: an event takes %d rounds, an update %d%n", seed, event, update);
         assertTrue(event <= update + ROUNDS_MORE_MAX, "an event took " + event + " rounds, an update " + update);
     }
 }

@@ -16,6 +16,9 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
+import io.murmur.schema.MurmurAttributes.DnsOutcome;
+import io.murmur.schema.MurmurAttributes.HandlerOutcome;
+import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.Signal;
@@ -32,6 +35,7 @@ import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +57,20 @@ class TelemetryTest {
 
     @Test
     void everyKindOfEventOfTheProtocolItselfIsAmongTheSamples() {
-        assertEquals(records(Event.class), kinds(EventSamples.all()));
+        assertEquals(
+                records(Event.class),
+                kinds(Stream.concat(EventSamples.all().stream(), EventSamples.endings().stream())
+                        .toList()));
+    }
+
+    @Test
+    void theEndOfAKeyIsCountedAsAnOperationWithoutASpan() {
+        try (Telemetry telemetry = telemetry(SpanPolicy.all())) {
+            EventSamples.endings().forEach(event -> telemetry.record(AGENT, NOW, event));
+
+            assertEquals(List.of(), live.spans());
+            assertEquals(2, telemetry.tally().operationsWithoutSpan());
+        }
     }
 
     @Test
@@ -185,10 +202,18 @@ class TelemetryTest {
         }
     }
 
+    private static <E extends Enum<E>> Map<E, Long> onceEach(Class<E> outcomes) {
+        OutcomeCounts<E> counts = new OutcomeCounts<>(outcomes);
+        EnumSet.allOf(outcomes).forEach(counts::add);
+        return counts.now();
+    }
+
     private static void exerciseHost(Telemetry telemetry) {
         List<Pattern> patterns = Stream.of(PatternKind.values())
                 .map(kind -> new Pattern(kind, "load", 12, AGENT))
                 .toList();
+        telemetry.serves(() -> new ApplicationCounts(
+                onceEach(ServiceHealth.class), onceEach(HandlerOutcome.class), onceEach(DnsOutcome.class)));
         telemetry.patterns(() -> patterns);
         patterns.forEach(pattern -> telemetry.began(NOW, pattern));
         telemetry.tally().sent(100);

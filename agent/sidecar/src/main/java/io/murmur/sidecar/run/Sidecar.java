@@ -139,6 +139,7 @@ public final class Sidecar implements AutoCloseable {
             ledger = cards == null ? null : joinLedger(node, cards, operations, signals);
             Servers servers = Servers.start(node, feed, operations, ledger, version, requests);
             if (signals != null) {
+                signals.serves(operations.services(), handlers, dns);
                 signals.begin(node);
             }
             sidecar = new Sidecar(loop, node, servers, ledger, operations, signals, dns, handlers);
@@ -198,7 +199,7 @@ public final class Sidecar implements AutoCloseable {
                 LOG.log(Logger.Level.ERROR, "a look at the agent failed, and will be tried again", e);
             }
         };
-        var _ = watch.scheduleAtFixedRate(guarded, seconds, seconds, TimeUnit.SECONDS);
+        var _ = watch.scheduleAtFixedRate(guarded, 1, seconds, TimeUnit.SECONDS);
     }
 
     /** An agent that may vote leaves a request for its authority beside its store. An agent without a store cannot be a voter. */
