@@ -48,7 +48,6 @@ public record Config(
         Check.that(
                 !services.metrics() || !telemetry.prometheus().isEmpty(),
                 "services.metrics needs telemetry.prometheus: the place that it is about");
-        
     }
 
     /** The defaults, which suit a local network. */

@@ -10,7 +10,6 @@ class LedgerKnobsTest {
     @Test
     void aLedgerThatCouldNotWorkIsRefusedWithItsReason() {
         Map.of(
-                        
                         "bind: '127.0.0.1:0'",
                         "fixed port",
                         "founders: [ada, ada, ben]",

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.ledger;
 
-import java.nio.charset.StandardCharsets;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import io.murmur.sidecar.api.LedgerDocuments.ShardDocument;
 import io.murmur.sidecar.run.Program;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -1,13 +1,15 @@
 package io.murmur.sidecar.run;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 class LedgerFolderTest {
     private static final String FILE = "ledger: {bind: '127.0.0.1:17948'}";
 
@@ -16,6 +18,8 @@ class LedgerFolderTest {
         Preflight.check(ConfigReader.read("murmur.yaml", FILE, Map.of("MURMUR_STORE_DATA_DIR", folder.toString())));
 
         Config without = ConfigReader.read("murmur.yaml", FILE, Map.of());
-        assertTrue(assertThrows(IllegalArgumentException.class, () -> Preflight.check(without)).toString().contains("needs store.dataDir"));
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> Preflight.check(without))
+                .toString()
+                .contains("needs store.dataDir"));
     }
 }
