@@ -26,6 +26,7 @@ public record Config(
         ServiceKnobs services,
         DnsKnobs dns,
         Store store,
+        LedgerKnobs ledger,
         Log log,
         EventKnobs events,
         TelemetryKnobs telemetry) {
@@ -82,6 +83,7 @@ public record Config(
             ServiceKnobs.DEFAULT,
             DnsKnobs.DEFAULT,
             new Store("", Span.parse("200ms"), Sync.INTERVAL, WhenFailed.ACCEPT),
+            LedgerKnobs.DEFAULT,
             new Log(LogFormat.PLAIN, LogLevel.INFO),
             EventKnobs.DEFAULT,
             TelemetryKnobs.DEFAULT);

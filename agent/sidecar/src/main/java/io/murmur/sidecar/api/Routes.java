@@ -52,6 +52,7 @@ import io.murmur.sidecar.api.Route.Event;
 import io.murmur.sidecar.api.TreeDocuments.CountDocument;
 import io.murmur.sidecar.api.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.api.TreeDocuments.TreeDocument;
+import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.operation.Operations;
 import io.murmur.sidecar.service.TagRule;
@@ -105,7 +106,8 @@ final class Routes {
         this.version = version;
     }
 
-    RouteTable table() {
+    /** @param ledger null at an agent without the ledger */
+    RouteTable table(@Nullable LedgerHost ledger) {
         List<Route> routes = new ArrayList<>();
         routes.addAll(ofEntries());
         routes.addAll(new BatchRequests(node, entries, keys).routes(WRITING));
@@ -113,6 +115,7 @@ final class Routes {
         routes.addAll(ofMembers());
         routes.addAll(ofLeaders());
         routes.addAll(new DecisionRoutes(polls, voters, new Revocations(node, entries)).all(WRITING));
+        routes.addAll(new LedgerRoutes(node, ledger).all());
         routes.addAll(new OperationRoutes(operations).all());
         TagRule tags = new TagRule(operations.services());
         routes.addAll(EventRoutes.of(node, entries, counts, watches, tags).all(WRITING));

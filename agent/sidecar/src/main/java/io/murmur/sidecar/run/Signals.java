@@ -22,6 +22,7 @@ import io.murmur.telemetry.CollectorNames;
 import io.murmur.telemetry.ExportSettings;
 import io.murmur.telemetry.FollowSettings;
 import io.murmur.telemetry.Holdings;
+import io.murmur.telemetry.LedgerSignals;
 import io.murmur.telemetry.Loss;
 import io.murmur.telemetry.MetricSet;
 import io.murmur.telemetry.Pipeline;
@@ -117,6 +118,11 @@ final class Signals implements Observer, AutoCloseable {
         return requests;
     }
 
+    /** Makes the signals of the agent's ledger. */
+    LedgerSignals ledger(TelemetryKnobs settings) {
+        return new LedgerSignals(pipeline.openTelemetry(), settings.traces());
+    }
+
     /** Begins to tell what the agent holds and whom it knows. */
     void begin(Node node) {
         telemetry.decides(node.decisions()::view);
@@ -157,6 +163,7 @@ final class Signals implements Observer, AutoCloseable {
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
             case PASSPORT -> null; // the time that is left says it, and only agents with passports pay for that series
+            case LEDGER -> null; // the ledger has a gauge of its own, by cause
             case TOKENS, CERTIFICATE, AUDIT -> AgentTrouble.API;
         };
     }
