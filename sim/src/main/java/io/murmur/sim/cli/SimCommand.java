@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
         subcommands = {ReplayCommand.class, DecideCommand.class},
         description =
                 "Simulates a swarm of agents, up to millions, in one process: the same protocol code that an agent"
-                    + " runs, on a virtual network and in virtual time. One seed, one run, on any number of threads.",
+                        + " runs, on a virtual network and in virtual time. One seed, one run, on any number of threads.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:every invariant and expectation held", "1:one did not", "2:the command or scenario is wrong"
         })
