@@ -37,7 +37,10 @@ public class PatternBench implements SwarmPatterns.Listener {
     private static final long BEGIN_MILLIS = 1_766_480_000_000L;
 
     private final List<List<Event>> seconds = new ArrayList<>();
+
+    @SuppressWarnings("this-escape") // only the subclasses of JMH exist, and nothing is reported before a run
     private SwarmPatterns patterns = new SwarmPatterns(() -> AGENTS, this);
+
     private int second;
     private int seen;
 
