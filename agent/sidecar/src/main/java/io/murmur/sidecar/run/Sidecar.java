@@ -199,7 +199,8 @@ public final class Sidecar implements AutoCloseable {
                 LOG.log(Logger.Level.ERROR, "a look at the agent failed, and will be tried again", e);
             }
         };
-        var _ = watch.scheduleAtFixedRate(guarded, 1, seconds, TimeUnit.SECONDS);
+        // Looks that a pause has missed are not made up, because some parts count them as time.
+var _ = watch.scheduleWithFixedDelay(guarded, 1, seconds, TimeUnit.SECONDS);
     }
 
     /** An agent that may vote leaves a request for its authority beside its store. An agent without a store cannot be a voter. */

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 
 /**
  * In a tree an agent sees only members of its own group die. So the leader of each group tells the others which of its members are
- * dead that have told services. What such a member told before counts no more, and it tells it again if it was only cut off.
+ * dead that have told services. What such a member told before counts no more, and it tells it again if it was only cut off. Without such a leader,
+ * {@link SignsOfLife} finds the dead later.
  */
 final class Absences {
     /** The most dead members of a group that are told. */
@@ -24,6 +25,7 @@ final class Absences {
     private final Node node;
     private final Catalogue catalogue;
     private final OwnEntries entries;
+private final SignsOfLife signs = new SignsOfLife();
 
     Absences(Node node, Catalogue catalogue, OwnEntries entries) {
         this.node = node;
@@ -44,9 +46,10 @@ final class Absences {
     void look() {
         long self = node.self().id();
         Map<Long, Long> owners = catalogue.owners();
-        if (catalogue.isAbsent(self, owners.getOrDefault(self, Long.MAX_VALUE))) {
+        catalogue.silence(signs.look(owners));
+if (catalogue.isAbsent(self, owners.getOrDefault(self, Long.MAX_VALUE))) {
             entries.renew();
-        }
+        } else if (signs.isDue(self)) { entries.renewOneService(); }
         View view = node.view();
         Leadership leadership = view.leadership();
         boolean leads = leadership != null && leadership.acts(node.nowNanos());

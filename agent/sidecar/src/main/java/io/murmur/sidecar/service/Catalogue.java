@@ -46,7 +46,8 @@ public final class Catalogue implements Observer {
     /** Deletions are remembered until then, because the restored state may still have what was deleted. */
     private boolean restored;
 
-    private boolean changed;
+    private Set<Long> silent = Set.of();
+private boolean changed;
     private volatile long changes;
 
     /** Names an entry: its owner, and the name that it chose. */
@@ -243,10 +244,11 @@ public final class Catalogue implements Observer {
         return owners;
     }
 
-    /** Returns whether another group of the tree says that an agent died after it told something. */
-    synchronized boolean isAbsent(long agent, long version) {
-        return absent.getOrDefault(agent, Long.MIN_VALUE) > version;
-    }
+    /** Takes the agents of a tree that give no sign of life. */
+synchronized void silence(Set<Long> agents) { changed |= !agents.equals(silent); silent = agents; }
+
+/** Returns whether an agent of a tree is silent, or its group says that it died after it told something. */
+synchronized boolean isAbsent(long agent, long version) { return silent.contains(agent) || absent.getOrDefault(agent, Long.MIN_VALUE) > version; }
 
     /** Returns which members an agent says are dead, and the version of that; null if it says nothing. */
     synchronized Map.@Nullable Entry<Long, Set<Long>> absentBy(long agent) {

@@ -25,7 +25,7 @@ public final class OwnLifetime {
         return config.hierarchical() ? WEEK : WITH_AGENT;
     }
 
-    /** Returns the lifetime of a service. When a whole group dies, only the end of the lease takes its services away. */
+    /** Returns the lifetime of a service. */
     static Lifetime ofService(Config config) {
         return config.hierarchical() ? halfRetention(config) : WITH_AGENT;
     }

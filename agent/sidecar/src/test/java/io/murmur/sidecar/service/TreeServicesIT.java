@@ -1,5 +1,12 @@
 package io.murmur.sidecar.service;
 
+import java.util.Set;
+import java.util.HashSet;
+import java.util.Collections;
+import org.junit.jupiter.api.Tag;
+import static java.util.Objects.requireNonNull;
+import java.util.Comparator;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -24,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** In a tree of several groups no agent sees the members of all others, and finds services of live ones all the same. */
-@Timeout(180)
+@Timeout(300)
 class TreeServicesIT {
     private static final int AGENTS = 8;
     private static final int GROUP_MAX = 4;
@@ -52,16 +59,14 @@ class TreeServicesIT {
         swarm.add(Sidecar.start(config, keyring, "test", List.of()));
     }
 
-    private static synchronized void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            TimeUnit.MILLISECONDS.timedWait(TreeServicesIT.class, 50);
-        }
-    }
+    private synchronized void await(String what, BooleanSupplier condition) throws InterruptedException {
+ long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
+ while (!condition.getAsBoolean()) {
+  assertTrue(System.nanoTime() - end < 0, () -> "never: " + what + swarm.stream().map(one -> "\n" + one.node().view().tree()).toList());
+  TimeUnit.MILLISECONDS.timedWait(this, 50);
+ } }
 
-    private static boolean knows(Node one, Node other) {
-        Member member = one.view().roster().find(other.self().id());
-        return member != null && member.status() != Status.LEFT;
-    }
+    private static long group(Sidecar one) { return requireNonNull(one.node().view().leadership()).group(); }
 
     /** Whether an agent has come into a group that is whole, and is led. */
     private static boolean settled(Sidecar one) {
@@ -72,30 +77,46 @@ class TreeServicesIT {
                 && one.node().view().roster().live() <= GROUP_MAX;
     }
 
-    private static int found(Sidecar by) {
-        return by.operations().services().find("web", ANY).size();
-    }
+    private static List<String> found(Sidecar by) { return by.operations().services().find("web", ANY).stream().map(Instance::agent).toList(); }
 
-    @Test
-    void aDeadMemberOfAnotherGroupIsNotFound() throws Exception {
-        for (int i = 0; i < AGENTS; i++) {
-            start();
-        }
-        Sidecar ada = swarm.getFirst();
-        await(() -> swarm.stream().allMatch(TreeServicesIT::settled));
-        Sidecar far = swarm.stream()
-                .filter(other -> !knows(ada.node(), other.node()))
-                .findFirst()
-                .orElseThrow();
-        ServiceSpec web = ServiceSpec.read("web", "{port: 80}");
-        far.operations().services().register(web).get(30, TimeUnit.SECONDS);
-        await(() -> found(ada) == 1);
-        assertEquals(
-                far.node().self().name(),
-                ada.operations().services().find("web", ANY).getFirst().agent());
-        assertFalse(knows(ada.node(), far.node()));
-        far.node().kill();
-        await(() -> found(ada) == 0);
-        assertFalse(knows(ada.node(), far.node()));
-    }
+    /** Two agents of different groups. */
+private record Apart(Sidecar seeker, Sidecar owner) {}
+
+/** Starts a tree, and has a service of the group that comes first by its size found in another one. */
+private Apart register(Comparator<Integer> bySize) throws Exception {
+ for (int i = 0; i < AGENTS; i++) { start(); }
+ await("groups form", () -> swarm.stream().allMatch(TreeServicesIT::settled));
+ Sidecar owner = Collections.min(swarm, Comparator.comparing(one -> one.node().view().roster().live(), bySize));
+ Sidecar seeker = swarm.stream().filter(other -> group(other) != group(owner)).findFirst().orElseThrow();
+ 
+ owner.operations().services().register(ServiceSpec.read("web", "{port: 80}")).get(30, TimeUnit.SECONDS);
+ await("the service is found", () -> found(seeker).equals(List.of(owner.node().self().name())));
+ return new Apart(seeker, owner);
+}
+
+@Test void aDeadMemberOfAnotherGroupIsNotFound() throws Exception {
+ Apart two = register(Comparator.reverseOrder());
+ two.owner.node().kill();
+ await("the service is gone", () -> found(two.seeker).isEmpty());
+}
+
+/** The smallest group has two members as a rule, and has no leader after the death of one. */
+@Test @Tag("campaign") void aServiceIsGoneThoughNoLeaderIsLeftToTellIt() throws Exception {
+ Apart two = register(Comparator.naturalOrder());
+ two.owner.node().kill();
+ await("the service is gone", () -> found(two.seeker).isEmpty());
+}
+
+@Test @Tag("campaign") void aGroupGivesSignsOfLifeUntilAllOfItDies() throws Exception {
+ Apart two = register(Comparator.naturalOrder());
+ Set<Long> versions = new HashSet<>();
+ await("four signs of life", () -> {
+  List<Instance> found = two.seeker.operations().services().find("web", ANY);
+  assertEquals(1, found.size());
+  versions.add(found.getFirst().version());
+  return versions.size() > 4;
+ });
+ swarm.stream().filter(one -> group(one) == group(two.owner)).toList().forEach(one -> one.node().kill());
+ await("the service is gone", () -> found(two.seeker).isEmpty());
+}
 }
