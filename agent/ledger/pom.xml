@@ -32,7 +32,7 @@
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-metrics-default</artifactId>
+      <artifactId>ratis-metrics-api</artifactId>
       <version>${ratis.version}</version>
     </dependency>
     <!-- Ratis logs through SLF4J, and the agent through the JDK. -->

@@ -1,5 +1,6 @@
 package io.murmur.ledger.raft;
 
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.state.LogBatch;
@@ -128,7 +129,8 @@ final class BatchProposer {
 
     private CompletableFuture<RaftClientReply> append(long call, byte[] entry) {
         try {
-            return division.getRaftServer()
+            // The server would only hand the request to another thread, and wait for that one.
+return ((RaftClientAsynchronousProtocol) division)
                     .submitClientRequestAsync(RaftClientRequest.newBuilder()
                             .setClientId(client)
                             .setServerId(division.getId())

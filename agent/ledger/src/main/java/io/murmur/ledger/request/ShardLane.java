@@ -1,5 +1,6 @@
 package io.murmur.ledger.request;
 
+import java.util.Comparator;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
@@ -22,6 +23,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>A parcel that may have arrived is <em>in doubt</em>. It is repeated unchanged, so that the shard can recognise
  * it, until it is answered or all its deadlines have passed. A parcel that surely did not arrive is packed anew.
+ *
+ * <p>A command that meets a reserved key is <em>parked</em>. It goes out again behind the next command that frees keys, or
+ * after a pause if another agent frees them.
  */
 final class ShardLane {
     private static final int PARCEL_COMMANDS_MAX = 1024;
@@ -29,9 +33,15 @@ final class ShardLane {
     private static final int OPEN_BYTES_MAX = 32 << 20;
     private static final int COMMAND_BYTES = 512;
     private static final int RETRY_MILLIS = 15;
+private static final int PARKED_MILLIS_MAX = 50;
+
+/** All commands of a parcel are concurrent, so any order is right. In this one, transactions cannot starve the others. */
+private static final Comparator<Waiting> IN_PARCEL = Comparator.comparing((Waiting waiting) -> !waiting.frees())
+ .thenComparing(waiting -> waiting.command instanceof ShardCommand.Prepare).thenComparingInt(waiting -> -waiting.blocked);
 
     private record Waiting(
-            ShardCommand command, int weight, RequestTerms terms, int blocked, CompletableFuture<ShardAnswer> answer) {}
+            ShardCommand command, int weight, RequestTerms terms, int blocked, CompletableFuture<ShardAnswer> answer) {
+boolean frees() { return command instanceof ShardCommand.Decide || command instanceof ShardCommand.Finish; } }
 
     private final int shard;
     private final ShardRoutes routes;
@@ -39,7 +49,8 @@ final class ShardLane {
     private final long sender = new SecureRandom().nextLong();
     private final AtomicInteger openBytes = new AtomicInteger();
     private final Deque<Waiting> queue = new ArrayDeque<>();
-    private List<Waiting> sent = List.of();
+    private List<Waiting> parked = new ArrayList<>();
+private List<Waiting> sent = List.of();
     private long sequence;
     private boolean busy;
     private volatile boolean closed;
@@ -62,10 +73,23 @@ final class ShardLane {
     }
 
     private void enqueue(Waiting waiting) {
-        boolean idle;
-        synchronized (this) {
-            queue.add(waiting);
-            idle = !busy;
+synchronized (this) { queue.add(waiting); }
+wake();
+}
+
+private synchronized void park(Waiting waiting) {
+ List<Waiting> together = parked;
+ together.add(new Waiting(waiting.command, waiting.weight, waiting.terms, waiting.blocked + 1, waiting.answer));
+ if (together.size() == 1) {
+  after(Math.min(2 + 4 * waiting.blocked, PARKED_MILLIS_MAX), () -> { unpark(together); wake(); });
+ }
+}
+
+private synchronized void unpark(List<Waiting> together) {
+ if (!together.isEmpty()) { queue.addAll(together); together.clear(); parked = new ArrayList<>(); }
+}
+
+private void wake() { boolean idle; synchronized (this) { idle = !busy;
             busy = true;
         }
         if (closed) {
@@ -86,9 +110,7 @@ final class ShardLane {
                     late.add(next);
                 } else {
                     taken.add(next);
-                    bytes += next.weight;
-                }
-            }
+                    bytes += next.weight; } if (next.frees()) { unpark(parked); } } taken.sort(IN_PARCEL);
             sent = taken;
             busy = !taken.isEmpty();
             number = ++sequence;
@@ -148,11 +170,7 @@ final class ShardLane {
 
     private void deliver(Waiting waiting, ShardAnswer answer) {
         switch (answer) {
-            case ShardAnswer.Again _ ->
-                after(
-                        Math.min(1 + waiting.blocked, 50),
-                        () -> enqueue(new Waiting(
-                                waiting.command, waiting.weight, waiting.terms, waiting.blocked + 1, waiting.answer)));
+            case ShardAnswer.Again _ -> park(waiting);
             case ShardAnswer.Failed failed -> fail(waiting, failed.reason(), failed.message());
             default -> {
                 if (waiting.answer.complete(answer)) {

@@ -35,6 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("campaign")
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LedgerFiguresIT {
+/** For three shards in a second. It is more than is asked, since the books refuse some orders. */
+private static final int ORDERS_OFFERED = 4500;
+
     private static final LedgerSettings.Pacing PATIENT =
             new LedgerSettings.Pacing(Duration.ofSeconds(1), Duration.ofMinutes(1), Duration.ofMinutes(5), 20_000);
 
@@ -162,10 +165,10 @@ class LedgerFiguresIT {
     void exchangeUnderChaos(@TempDir Path folder) throws IOException {
         try (var agents = new LedgerProcesses(folder, 9, 3)) {
             TradingFloor floor = new TradingFloor(agents.ledger()::transact, 1);
-            floor.trade(3000, Duration.ofSeconds(10));
+            floor.trade(ORDERS_OFFERED, Duration.ofSeconds(20));
             long before = floor.orders();
             long began = System.nanoTime();
-            var trading = CompletableFuture.runAsync(() -> floor.trade(3000, Duration.ofSeconds(40)));
+            var trading = CompletableFuture.runAsync(() -> floor.trade(ORDERS_OFFERED, Duration.ofSeconds(40)));
             int faults = 0;
             for (; !trading.isDone(); faults++) {
                 String leader = agents.leader(faults % 3);

@@ -150,7 +150,7 @@ record Route(
     boolean leadsTo(String asked) {
         return path.indexOf('{') < 0
                 ? asked.equals(path)
-                : asked.startsWith(prefix())
+                : asked.regionMatches(0, path, 0, path.indexOf('{'))
                         && asked.endsWith(suffix())
                         && asked.length() >= prefix().length() + suffix().length();
     }
