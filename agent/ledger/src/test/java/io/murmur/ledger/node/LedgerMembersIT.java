@@ -68,7 +68,9 @@ class LedgerMembersIT {
 
     @Test
     void aDeadMemberIsReplacedAndItsSessionsEnd(@TempDir Path folder) throws IOException {
-        try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
+// The snapshot must also arrive in a directory that is named by a relative path and a link.
+Path link = Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("disk")));
+try (LedgerCluster cluster = new LedgerCluster(Path.of("").toAbsolutePath().relativize(link), 1, "a", "b", "c")) {
             cluster.pacing = new LedgerSettings.Pacing(
                     Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofSeconds(1), 10);
             cluster.durable = false;
