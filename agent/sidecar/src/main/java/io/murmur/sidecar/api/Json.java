@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api;
 
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -20,7 +21,9 @@ import java.util.Map;
  * binding would be an eighth of its memory. So documents are written by their record components alone.
  */
 public final class Json {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    /** Jackson would keep its buffers for each thread, and each request has a new thread. */
+private static final JsonFactory FACTORY = JsonFactory.builder().recyclerPool(JsonRecyclerPools.newBoundedPool(8)).build();
+
 
     private static final ClassValue<List<Method>> FIELDS = new ClassValue<>() {
         @Override
