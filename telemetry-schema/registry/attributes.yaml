@@ -401,4 +401,4 @@ attributes:
         - {id: no_leader, value: no_leader, brief: "A replica knows no leader.", stability: development}
         - {id: degraded, value: degraded, brief: "A member of a shard does not answer its leader.", stability: development}
         - {id: storage, value: storage, brief: "A replica cannot write to its disk.", stability: development}
-        - {id: nearly_full, value: nearly_full, brief: "A shard holds nine tenths of what it may.", stability: development}
+        - {id: nearly_full, value: nearly_full, brief: "A shard holds nine tenths of what it may, or outgrows the heap.", stability: development}

@@ -225,8 +225,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A shard at agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) holds nine tenths of what it may."
-          description: "Delete keys. A full shard refuses writes that need more room."
+          summary: "A shard at agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) holds nine tenths of what it may, or outgrows the heap."
+          description: "Delete keys, or raise the heap if the health of the agent asks for it. A full shard refuses writes that need more room."
       - alert: MurmurLedgerNotFounded
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_ledger_troubles{murmur_ledger_cause=\"not_founded\"}) > 0"
         for: 5m

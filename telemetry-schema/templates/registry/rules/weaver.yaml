@@ -269,8 +269,8 @@ params:
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="nearly_full"}) > 0
       for: 5m
       severity: warning
-      summary: "A shard at agent AGENT holds nine tenths of what it may."
-      description: "Delete keys. A full shard refuses writes that need more room."
+      summary: "A shard at agent AGENT holds nine tenths of what it may, or outgrows the heap."
+      description: "Delete keys, or raise the heap if the health of the agent asks for it. A full shard refuses writes that need more room."
 
     - alert: MurmurLedgerNotFounded
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="not_founded"}) > 0

@@ -20,7 +20,7 @@ public record LedgerTrouble(Cause cause, int shard, String message) {
         DEGRADED,
         /** A replica here has stopped or cannot write, as on a full disk. It is tried again. */
         STORAGE,
-        /** A shard holds nine tenths of what it may. */
+        /** A shard holds nine tenths of what it may, or outgrows the heap. */
         NEARLY_FULL
     }
 }

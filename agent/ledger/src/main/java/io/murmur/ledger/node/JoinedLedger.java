@@ -1,5 +1,6 @@
 package io.murmur.ledger.node;
 
+import io.murmur.ledger.state.ShardState;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.link.PeerReply;
@@ -41,7 +42,7 @@ final class JoinedLedger {
         LedgerTrouble.Cause degraded = LedgerTrouble.Cause.DEGRADED;
         chores.repeat("ending late requests", -1, degraded, 50, lanes::expire);
         chores.repeat("reconnecting", -1, degraded, 2000, this::keepConnected);
-        chores.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers);
+        chores.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers); chores.repeat("weighing the replicas", -1, degraded, 1000, this::weighReplicas);
         for (ReplicaSlot slot : slots) {
             ShardKeeper keeper = new ShardKeeper(node, slot, lanes);
             chores.repeat("keeping the replica", slot.shard(), LedgerTrouble.Cause.STORAGE, 200, slot::tend);
@@ -87,7 +88,15 @@ final class JoinedLedger {
                         "the swarm has a second ledger, at " + others);
     }
 
-    ShardLanes lanes() {
+    /** Replicas must take the same writes whatever their heaps, so a small heap can only be reported. */
+private void weighReplicas() {
+ long needed = slots.stream().flatMap(slot -> slot.replica().stream()).mapToLong(replica -> replica.read(ShardState::heapBytes)).sum();
+ long heap = Runtime.getRuntime().maxMemory();
+ node.troubles().set(needed > heap / 4 * 3, -1, LedgerTrouble.Cause.NEARLY_FULL,
+  "the replicas here may need " + (needed >> 20) + " MiB of a heap of " + (heap >> 20) + " MiB: raise -Xmx in MURMUR_JAVA_OPTS");
+}
+
+ShardLanes lanes() {
         return lanes;
     }
 

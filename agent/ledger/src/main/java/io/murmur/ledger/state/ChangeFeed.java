@@ -63,7 +63,9 @@ public final class ChangeFeed {
         return LongStream.rangeClosed(after + 1, position).mapToObj(this::at).toList();
     }
 
-    long forgotten() {
+    long bytes() { return bytes; }
+
+long forgotten() {
         return forgotten;
     }
 

@@ -212,7 +212,10 @@ public final class ShardState {
         return rows.size();
     }
 
-    public long bytes() {
+    /** Estimates what a replica needs: its rows also for a snapshot and the trie, and its latest changes also as cached log. */
+public long heapBytes() { return 4 * rows.bytes() + 2 * feed.bytes(); }
+
+public long bytes() {
         return rows.bytes();
     }
 }
