@@ -21,8 +21,8 @@ public record PeerRequest(String to, String ledger, int shard, Body body) {
     /** Asks a leader for changes. It waits a second at most for the first. */
     public record Follow(String prefix, long after) implements Body {}
 
-    /** Asks a leader for a proof under a root at this position or a later one. */
-    public record Prove(String key, long position) implements Body {}
+    /** Asks a leader for a proof under a root at this position or a later one, or of a past version unless that is 0. */
+    public record Prove(String key, long position, long version) implements Body {}
 
     /** Asks a founder to let only this member found a ledger. */
     public record Pledge(String founder, LedgerSettings.Layout layout) implements Body {}

@@ -1,5 +1,6 @@
 package io.murmur.ledger.node;
 
+import io.murmur.ledger.state.ChangeFeed;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerProof;
 import io.murmur.ledger.link.PeerReply;
@@ -45,17 +46,17 @@ final class PeerDesk {
             case PeerRequest.Submit(Parcel parcel) -> atLeader(request, replica -> replica.submit(parcel));
             case PeerRequest.Follow(String prefix, long after) ->
                 atLeader(request, replica -> aside(() -> new PeerReply.Changes(replica.follow(prefix, after))));
-            case PeerRequest.Prove(String key, long position) ->
-                atLeader(request, replica -> aside(() -> prove(replica, key, position)));
+            case PeerRequest.Prove wish ->
+                atLeader(request, replica -> aside(() -> prove(replica, wish)));
         };
     }
 
-    private static PeerReply prove(ShardReplica replica, String key, long position) {
-        LedgerProof proof = replica.readTree(position, tree -> tree.prove(key));
-        return proof.root().position() < position
-                ? new PeerReply.Declined("it is behind")
-                : new PeerReply.Proven(proof);
-    }
+    private static PeerReply prove(ShardReplica replica, PeerRequest.Prove wish) {
+LedgerProof proof = replica.readTree(wish.position(), tree -> tree.prove(wish.key()));
+if (proof.root().position() < wish.position()) { return new PeerReply.Declined("it is behind"); }
+if (wish.version() == 0 || wish.version() == proof.value().version()) { return new PeerReply.Proven(proof); }
+ChangeFeed.Numbered write = replica.read(state -> state.written(wish.key(), wish.version()));
+return new PeerReply.Proven(replica.readTree(0, tree -> tree.prove(write))); }
 
     private CompletableFuture<PeerReply> atSlot(
             PeerRequest request, Function<ReplicaSlot, CompletableFuture<PeerReply>> action) {

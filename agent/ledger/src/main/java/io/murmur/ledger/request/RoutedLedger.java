@@ -188,14 +188,16 @@ public final class RoutedLedger implements Ledger {
     }
 
     @Override
-    public CompletableFuture<LedgerProof> prove(String key) {
+    public CompletableFuture<LedgerProof> prove(String key) { return prove(key, 0); }
+
+@Override public CompletableFuture<LedgerProof> prove(String key, long version) {
         return request(shards -> {
             int shard = Sharding.shardOf(key, shards.charter().shards());
             RequestTerms terms = terms();
             // The read waits for a transaction that is acknowledged, but not yet finished in this shard.
             return get(key).thenCompose(_ -> shards.mark(shard, terms))
                     .thenCompose(mark -> shards.query(
-                            shard, new PeerRequest.Prove(key, mark.position()), PeerReply.Proven.class, terms))
+                            shard, new PeerRequest.Prove(key, mark.position(), version), PeerReply.Proven.class, terms))
                     .thenApply(PeerReply.Proven::proof);
         });
     }

@@ -54,7 +54,7 @@ public final class KeyTree {
         Hasher hasher = new Hasher();
         return switch (path.verify(root.hash(), place(value.key(), hasher), hasher)) {
             case Proof.Verdict.Present(Hash content) -> content.equals(content(value, hasher));
-            case Proof.Verdict.Absent _ -> value.equals(ShardRows.missing(value.key()));
+            case Proof.Verdict.Absent _ -> root.write() == 0 && value.equals(ShardRows.missing(value.key()));
             case Proof.Verdict.Invalid _ -> false;
         };
     }
@@ -83,7 +83,7 @@ public final class KeyTree {
     }
 
     public LedgerRoot root() {
-        return new LedgerRoot(ledger, shard, shards, position, hasher.root(trie.hash(hasher), position));
+        return new LedgerRoot(ledger, shard, shards, position, 0, hasher.root(trie.hash(hasher), position));
     }
 
     public LedgerProof prove(String key) {
@@ -95,7 +95,16 @@ public final class KeyTree {
         return new LedgerProof(root(), leaf == null ? ShardRows.missing(key) : leaf.value(), Bytes.of(path));
     }
 
-    private Hashed leaf(Hash place, LedgerValue row) {
+    /** Proves a past write under a root of its own, which says nothing about other keys. */
+public LedgerProof prove(ChangeFeed.Numbered write) {
+ KeyTree alone = new KeyTree(ledger, shard, shards);
+ alone.advance(new Delta(true, List.of(write.value()), write.position()));
+ LedgerProof proof = alone.prove(write.value().key());
+ LedgerRoot root = new LedgerRoot(ledger, shard, shards, write.position(), write.value().version(), proof.root().hash());
+ return new LedgerProof(root, proof.value(), proof.path());
+}
+
+private Hashed leaf(Hash place, LedgerValue row) {
         Hashed known = trie.get(place);
         if (known != null && known.value().version() == row.version()) {
             return known;

@@ -186,7 +186,10 @@ public final class ShardState {
         return feed.read(prefix, after);
     }
 
-    /** Returns what brings a tree from a position to the present one. */
+    /** Returns a write from among the latest changes. Fails with {@code COMPACTED} if it is not there. */
+public ChangeFeed.Numbered written(String key, long version) { return feed.find(key, version); }
+
+/** Returns what brings a tree from a position to the present one. */
     public KeyTree.Delta deltaSince(long position) {
         boolean whole = position < feed.forgotten();
         return new KeyTree.Delta(whole, whole ? rows.all() : feed.since(position), position());

@@ -162,7 +162,8 @@ public final class LedgerDocuments {
      * @param shard the shard of the key
      * @param shards the number of shards
      * @param position how many changes the shard had had
-     * @param shardRoot the Merkle root over the shard's keys
+     * @param write the version of a past write, if the root covers only that; absent if it covers all keys of the shard
+     * @param shardRoot the Merkle root
      * @param path from the key to that root, in Base64
      * @param anchor proves the gossiped entry that tells that root
      */
@@ -171,7 +172,7 @@ public final class LedgerDocuments {
             String ledger,
             int shard,
             int shards,
-            long position,
+            long position, @Nullable Long write,
             String shardRoot,
             String path,
             ProofDocument anchor) {
@@ -182,7 +183,7 @@ public final class LedgerDocuments {
                     root.ledger(),
                     root.shard(),
                     root.shards(),
-                    root.position(),
+                    root.position(), root.write() == 0 ? null : root.write(),
                     root.hash().hex(),
                     Documents.base64(proof.path().toArray()),
                     anchor);
@@ -195,7 +196,7 @@ public final class LedgerDocuments {
          */
         public LedgerProof inShard() {
             return new LedgerProof(
-                    new LedgerRoot(ledger, shard, shards, position, Hash.parse(shardRoot)),
+                    new LedgerRoot(ledger, shard, shards, position, write == null ? 0 : write, Hash.parse(shardRoot)),
                     new LedgerValue(content.key, Bytes.of(content.bytes()), content.version),
                     Bytes.of(Base64.getDecoder().decode(path)));
         }

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli;
 
+import picocli.CommandLine.Option;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -10,9 +12,11 @@ final class LedgerProofCommand extends ApiCommand {
     @Parameters(paramLabel = "KEY")
     private String key = "";
 
-    @Override
+    @Option(names = "--at-version", paramLabel = "N", description = "Prove the write with this version, even if the key has changed since.") private @Nullable Long version;
+
+@Override
     public Integer call() {
-        out().println(client().get("/v1/ledger-proofs/" + Client.escaped(key)));
+        out().println(client().get("/v1/ledger-proofs/" + Client.escaped(key) + (version == null ? "" : "?version=" + version)));
         return 0;
     }
 }
