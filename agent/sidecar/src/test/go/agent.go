@@ -23,9 +23,11 @@ type found struct {
 // An answer has the fields of all documents that are asked for.
 type answer struct {
 	found
-	Committed     bool
-	Results, Keys []found
-	Next, Type    string
+	Committed       bool
+	Results, Keys   []found
+	Next, Type      string
+	Cursor, Session string
+	Token           int64
 }
 
 func dial(socket string) *agent {
@@ -33,8 +35,12 @@ func dial(socket string) *agent {
 	return &agent{http.Client{Timeout: 10 * time.Second, Transport: &http.Transport{DialContext: connect}}}
 }
 
-func (a *agent) ask(method, path, body, ifMatch string) (said answer, how outcome) {
-	request := must(http.NewRequest(method, "http://localhost/v1/ledger"+path, strings.NewReader(body)))
+func (a *agent) ask(method, path, body, ifMatch string) (answer, outcome) {
+	return a.request(method, "/v1/ledger"+path, body, ifMatch)
+}
+
+func (a *agent) request(method, path, body, ifMatch string) (said answer, how outcome) {
+	request := must(http.NewRequest(method, "http://localhost"+path, strings.NewReader(body)))
 	if ifMatch != "" {
 		request.Header.Set("If-Match", ifMatch)
 	}
@@ -46,16 +52,16 @@ func (a *agent) ask(method, path, body, ifMatch string) (said answer, how outcom
 	}
 	defer response.Body.Close()
 	text, err := io.ReadAll(response.Body)
-	if err != nil || json.Unmarshal(text, &said) != nil {
+	if err != nil || response.StatusCode != http.StatusNoContent && json.Unmarshal(text, &said) != nil {
 		return said, unknown
 	}
 	switch strings.TrimPrefix(said.Type, "urn:murmur:problem:") {
 	case "", "not-found":
-		if method == "POST" && !said.Committed {
+		if method == "POST" && said.Results != nil && !said.Committed {
 			return said, refused
 		}
 		return said, committed
-	case "precondition":
+	case "precondition", "held", "no-session":
 		return said, refused
 	case "no-quorum", "contended":
 		return said, failed

@@ -52,16 +52,27 @@ func history(number int, sockets []string) map[string]int {
 	kept := must(os.OpenFile(keptFile, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600))
 	var over atomic.Bool
 	var working sync.WaitGroup
+	repeat := func(dice *rand.Rand, work func()) {
+		working.Go(func() {
+			for !over.Load() {
+				work()
+				time.Sleep(time.Duration(dice.IntN(100)) * time.Millisecond)
+			}
+		})
+	}
+	seeded := func(stream int) *rand.Rand { return rand.New(rand.NewPCG(uint64(number), uint64(stream))) }
+	prefix := fmt.Sprintf("kept/%d/", number)
+	watcher := watch(sockets, prefix)
+	repeat(seeded(-1), watcher.follow)
+	for i := range 3 {
+		at, dice := dial(sockets[(number+i)%len(sockets)]), seeded(-2-i)
+		repeat(dice, func() { countUnderLock(at, dice) })
+	}
 	clients := make([]client, 2*len(sockets))
 	for i := range clients {
 		c := &clients[i]
-		*c = client{agent: dial(sockets[i/2]), history: number, number: i, dice: rand.New(rand.NewPCG(uint64(number), uint64(i)))}
-		working.Go(func() {
-			for !over.Load() {
-				c.act(kept)
-				time.Sleep(time.Duration(c.dice.IntN(100)) * time.Millisecond)
-			}
-		})
+		*c = client{agent: dial(sockets[i/2]), history: number, number: i, dice: seeded(i)}
+		repeat(c.dice, func() { c.act(kept) })
 	}
 	awaitProgress()
 	fmt.Println()
@@ -79,8 +90,11 @@ func history(number int, sockets []string) map[string]int {
 		all = append(all, c.did...)
 	}
 	slices.SortFunc(all, func(a, b transaction) int { return cmp.Compare(a.begin, b.begin) })
-	checkKept(last.agent, fmt.Sprintf("kept/%d/", number))
-	return judge(number, all)
+	checkKept(last.agent, prefix)
+	counts := judge(number, all)
+	counts["watched"] = watcher.finish()
+	counts["under a lock"], counts["fenced off"] = int(sections.Load()), int(fencedOff.Load())
+	return counts
 }
 
 func judge(number int, all []transaction) map[string]int {
@@ -94,8 +108,8 @@ func judge(number int, all []transaction) map[string]int {
 	for _, t := range all {
 		counts[string(t.outcome)]++
 	}
-	if check(withStaleRead(all), 2*time.Second) == porcupine.Illegal {
-		counts["falsified and caught"]++
+	if wrong := withStaleRead(all); wrong != nil {
+		counts["falsified: "+string(check(wrong, 5*time.Second))]++
 	}
 	return counts
 }
@@ -182,7 +196,7 @@ func (c *client) send(steps []step) (answer, outcome) {
 	return c.ask("POST", deadline, string(must(json.Marshal(map[string]any{"steps": documents}))), "")
 }
 
-func checkKept(at *agent, prefix string) map[string]int {
+func list(at *agent, prefix string) map[string]string {
 	held := map[string]string{}
 	for after, more := "", true; more; {
 		var page answer
@@ -195,6 +209,11 @@ func checkKept(at *agent, prefix string) map[string]int {
 		}
 		after, more = page.Next, page.Next != ""
 	}
+	return held
+}
+
+func checkKept(at *agent, prefix string) map[string]int {
+	held := list(at, prefix)
 	for _, key := range strings.Fields(string(must(os.ReadFile(keptFile)))) {
 		if strings.HasPrefix(key, prefix) && held[key] != key {
 			log.Fatal("an acknowledged write is lost: ", key)

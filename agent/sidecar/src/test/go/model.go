@@ -94,6 +94,7 @@ func check(history []transaction, patience time.Duration) porcupine.CheckResult 
 }
 
 // withStaleRead returns a copy in which one read shows a value that had been overwritten before the read began.
+// It returns nil if the history has no such read.
 func withStaleRead(history []transaction) []transaction {
 	wrong := slices.Clone(history)
 	var writes [keyCount][]transaction // one after the other
@@ -107,8 +108,8 @@ func withStaleRead(history []transaction) []transaction {
 			writes[s.key] = append(earlier, t)
 		} else if s.op == "get" && len(earlier) > 1 {
 			wrong[i].steps = []step{{"get", s.key, earlier[len(earlier)-2].steps[0].value}}
-			break
+			return wrong
 		}
 	}
-	return wrong
+	return nil
 }
