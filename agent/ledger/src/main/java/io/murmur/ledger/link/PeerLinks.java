@@ -51,8 +51,7 @@ public final class PeerLinks implements AutoCloseable {
     private final @Nullable SslContext tls;
     private boolean closed;
 
-    public PeerLinks(@Nullable GrpcTlsConfig tls) {
-        this.tls = tls == null ? null : GrpcUtil.buildSslContextForClient(tls);
+    public PeerLinks(@Nullable SslContext tls) { this.tls = tls;
     }
 
     /** Returns the service that hands requests to a function, which must not block. */
@@ -157,7 +156,10 @@ public final class PeerLinks implements AutoCloseable {
         remove(connection -> !connection.used.getAndSet(false)).forEach(ManagedChannel::shutdown);
     }
 
-    @Override
+    /** Closes all connections once their requests are answered. Further requests open new ones. */
+public void renew() { remove(_ -> true).forEach(ManagedChannel::shutdown); }
+
+@Override
     public void close() {
         synchronized (this) {
             closed = true;

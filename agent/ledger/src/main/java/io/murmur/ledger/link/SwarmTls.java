@@ -1,5 +1,12 @@
 package io.murmur.ledger.link;
 
+import org.apache.ratis.grpc.GrpcUtil;
+import javax.net.ssl.SSLSession;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import java.util.Collections;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSslSessionContext;
+import javax.net.ssl.SSLSessionContext;
+import java.security.PublicKey;
 import io.murmur.protocol.wire.Bytes;
 import java.net.Socket;
 import java.security.Principal;
@@ -23,29 +30,49 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SwarmTls {
     private final Supplier<List<Bytes>> secrets;
-    private List<Bytes> known = List.of();
-    private List<DerivedCertificate> derived = List.of();
+    private final @Nullable SslContext client; private List<Bytes> known = List.of();
+    private volatile List<DerivedCertificate> derived = List.of();
 
-    private SwarmTls(Supplier<List<Bytes>> secrets) {
+    public SwarmTls(Supplier<List<Bytes>> secrets) {
         this.secrets = secrets;
+this.client = current().isEmpty() ? null : GrpcUtil.buildSslContextForClient(config());
+if (client != null && client.sessionContext() instanceof OpenSslSessionContext sessions) { sessions.setSessionCacheEnabled(false); }
     }
 
-    /** Returns the settings for both sides, or null if the swarm has no secret. */
-    public static @Nullable GrpcTlsConfig of(Supplier<List<Bytes>> secrets) {
-        SwarmTls tls = new SwarmTls(secrets);
-        if (tls.current().isEmpty()) {
-            return null;
-        }
-        return GrpcTlsConfig.newBuilder()
-                .setKeyManager(tls.new Proving())
-                .setTrustManager(tls.new Checking())
+    /** Returns the context for incoming connections, or null if the swarm has no secret. */
+public @Nullable SslContext forServer() { return client == null ? null : GrpcUtil.buildSslContextForServer(config()); }
+
+/** Returns the context for outgoing connections, or null if the swarm has no secret. */
+public @Nullable SslContext forClient() { return client; }
+
+/** Makes the next connections prove their keys. A resumed session would go on under those of its first handshake. */
+public void forgetSessions() {
+ if (client != null && !(client.sessionContext() instanceof OpenSslSessionContext)) {
+  SSLSessionContext sessions = client.sessionContext();
+  for (byte[] id : Collections.list(sessions.getIds())) { Optional.ofNullable(sessions.getSession(id)).ifPresent(SSLSession::invalidate); }
+ }
+}
+
+
+    private GrpcTlsConfig config() { return GrpcTlsConfig.newBuilder()
+                .setKeyManager(new Proving())
+                .setTrustManager(new Checking())
                 .setMutualTls(true)
                 .setProtocols("TLSv1.3")
                 .setSslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                 .build();
     }
 
-    private synchronized List<DerivedCertificate> current() {
+    /** Reads the secrets anew, and returns a name for each. The one in use is first. */
+public List<String> refresh() { return current().stream().map(DerivedCertificate::alias).toList(); }
+
+/** Returns whether the secret behind a key was held at the last reading. */
+boolean holds(PublicKey key) {
+ for (DerivedCertificate each : derived) { if (each.certificate().getPublicKey().equals(key)) { return true; } }
+ return false;
+}
+
+private synchronized List<DerivedCertificate> current() {
         List<Bytes> now = List.copyOf(secrets.get());
         if (!now.equals(known)) {
             derived = now.stream().map(DerivedCertificate::of).toList();
@@ -102,7 +129,8 @@ public final class SwarmTls {
 
     private final class Checking extends X509ExtendedTrustManager {
         private void check(X509Certificate[] chain) throws CertificateException {
-            if (chain.length == 0 || find(DerivedCertificate.aliasOf(chain[0])).isEmpty()) {
+            
+if (chain.length == 0 || find(DerivedCertificate.aliasOf(chain[0])).isEmpty()) {
                 throw new CertificateException("the other side has no key of this swarm");
             }
         }

@@ -29,21 +29,21 @@ public final class LedgerNode implements AutoCloseable {
     private final LedgerFounding founding;
     private final PeerDesk desk;
     private final RaftHost host;
-    private final Chores chores;
+    private final Chores chores; private final KeyFollower keys;
     private volatile @Nullable JoinedLedger joined;
     private volatile String awaited = "this agent has just started";
     private boolean closed;
 
     private LedgerNode(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines, MemberFile file)
             throws IOException {
-        GrpcTlsConfig tls = SwarmTls.of(swarm::secrets);
+        SwarmTls tls = new SwarmTls(swarm::secrets);
         CardTable cards = new CardTable(swarm, settings.pacing().replaceAfter());
         node = new NodeContext(
-                settings, machines, file, cards, new PeerLinks(tls), new TroubleBoard(swarm::observe), swarm::observe);
+                settings, machines, file, cards, new PeerLinks(tls.forClient()), new TroubleBoard(swarm::observe), swarm::observe);
         founding = new LedgerFounding(node);
         desk = new PeerDesk(node, founding);
         host = new RaftHost(settings, file.self(), tls, PeerLinks.service(desk::answer));
-        chores = new Chores(node.troubles());
+        keys = new KeyFollower(node, host, tls); chores = new Chores(node.troubles());
     }
 
     /**
@@ -86,7 +86,7 @@ public final class LedgerNode implements AutoCloseable {
                 LedgerTrouble.Cause.DEGRADED,
                 100,
                 () -> node.cards().refresh(node.ownCard()));
-        chores.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep);
+        chores.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep); chores.repeat("following the keys", -1, LedgerTrouble.Cause.DEGRADED, 250, keys::look);
         if (joined == null) {
             chores.repeat("joining the ledger", -1, LedgerTrouble.Cause.STORAGE, 200, this::seek);
         }

@@ -136,7 +136,8 @@ final class ShardMover {
                                 slot.shard(), swap.out().name(), swap.in().name(), System.nanoTime() - began));
             }
         } catch (IOException e) {
-            if (++failures >= FAILURES_MAX) {
+            replica.group().reconnect(swap.in());
+if (++failures >= FAILURES_MAX) {
                 failures = 0;
                 shunned.put(swap.in(), System.nanoTime());
             }

@@ -1,5 +1,6 @@
 package io.murmur.ledger.raft;
 
+import io.murmur.ledger.link.GuardedListener;
 import io.murmur.ledger.link.PeerLinks;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -48,26 +49,7 @@ final class RaftGate implements ServerInterceptor {
             call.close(Status.UNIMPLEMENTED, new Metadata());
             return new ServerCall.Listener<>() {};
         }
-        return new SimpleForwardingServerCallListener<>(next.startCall(withPlainVotes(call), headers)) {
-            private boolean refused;
-
-            @Override
-            public void onMessage(Q message) {
-                if (!refused && admits(message)) {
-                    super.onMessage(withoutRepeatedMembers(message));
-                } else if (!refused) {
-                    refused = true;
-                    call.close(Status.FAILED_PRECONDITION.withDescription("no such member here"), new Metadata());
-                }
-            }
-
-            @Override
-            public void onHalfClose() {
-                if (!refused) {
-                    super.onHalfClose();
-                }
-            }
-        };
+        return new GuardedListener<>(call, next.startCall(withPlainVotes(call), headers), Status.FAILED_PRECONDITION.withDescription("no such member here"), message -> admits(message) ? withoutRepeatedMembers(message) : null);
     }
 
     /**

@@ -1,5 +1,10 @@
 package io.murmur.ledger.raft;
 
+import io.murmur.ledger.link.SwarmTls;
+import io.murmur.ledger.link.RemovedKeyGuard;
+import java.util.concurrent.ExecutorService;
+import java.util.Optional;
+import java.util.concurrent.Executors;
 import static java.util.Objects.requireNonNull;
 
 import io.murmur.ledger.api.LedgerEvent;
@@ -49,18 +54,16 @@ public final class RaftHost implements AutoCloseable {
     private final RaftServer server;
 
     public RaftHost(
-            LedgerSettings settings, LedgerPeer self, @Nullable GrpcTlsConfig tls, ServerServiceDefinition service)
+            LedgerSettings settings, LedgerPeer self, SwarmTls tls, ServerServiceDefinition service)
             throws IOException {
         this.settings = settings;
         RaftPeerId id = RaftPeerId.valueOf(self.id());
         Parameters parameters = new Parameters();
-        if (tls != null) {
-            GrpcConfigKeys.TLS.setConf(parameters, tls);
-        }
+        parameters.put(RaftTransport.TLS, tls, SwarmTls.class);
         RaftGate gate = new RaftGate(id, machines);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, _) -> builder.addService(service).intercept(gate).keepAliveTime(30, TimeUnit.SECONDS));
+                (builder, _) -> builder.addService(service).intercept(gate).intercept(new RemovedKeyGuard(tls)).keepAliveTime(30, TimeUnit.SECONDS));
         RaftProperties properties = RaftTuning.of(settings);
         // A new server opens all groups that it finds, and fails if one does. So it is shown their folder afterwards.
         RaftServerConfigKeys.setStorageDir(
@@ -145,7 +148,16 @@ public final class RaftHost implements AutoCloseable {
         server.getServerRpc().handleException(RaftPeerId.valueOf(peer.id()), new IOException("silent"), true);
     }
 
-    @Override
+    /** Gives up Raft's connections to all members. Each takes a few seconds to end. */
+public void reconnectAll() throws IOException {
+ try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
+  for (RaftGroup group : server.getGroups()) {
+   group.getPeers().forEach(peer -> together.execute(() -> reconnect(ShardGroup.fromRatis(peer))));
+  }
+ }
+}
+
+@Override
     public void close() throws IOException {
         server.close();
     }

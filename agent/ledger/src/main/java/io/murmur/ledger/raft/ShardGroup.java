@@ -110,7 +110,12 @@ public final class ShardGroup {
                         change)));
     }
 
-    /** Hands the leadership to a follower, without waiting for an election timeout. */
+    /** Gives up the connection to a newcomer that failed. It may be left from an earlier membership, under an old key. */
+public void reconnect(LedgerPeer peer) {
+ division.getRaftServer().getServerRpc().handleException(RaftPeerId.valueOf(peer.id()), new IOException("failed"), true);
+}
+
+/** Hands the leadership to a follower, without waiting for an election timeout. */
     public void handOver(LedgerPeer successor) throws IOException {
         RaftHost.require(division.getRaftServer()
                 .transferLeadership(new TransferLeadershipRequest(
@@ -131,7 +136,7 @@ public final class ShardGroup {
                 .toList();
     }
 
-    private static LedgerPeer fromRatis(RaftPeer peer) {
+    static LedgerPeer fromRatis(RaftPeer peer) {
         return new LedgerPeer(peer.getId().toString(), peer.getAddress());
     }
 }

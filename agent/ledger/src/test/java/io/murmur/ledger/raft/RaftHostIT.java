@@ -1,5 +1,6 @@
 package io.murmur.ledger.raft;
 
+import io.murmur.ledger.link.SwarmTls;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,7 +54,7 @@ class RaftHostIT {
                 true,
                 new LedgerSettings.Layout(List.of(), 1, 2, 1),
                 LedgerSettings.Pacing.DEFAULT);
-        RaftHost host = new RaftHost(settings, peer(port), null, PeerLinks.service(_ -> new CompletableFuture<>()));
+        RaftHost host = new RaftHost(settings, peer(port), new SwarmTls(List::of), PeerLinks.service(_ -> new CompletableFuture<>()));
         host.listen();
         return host;
     }
