@@ -1,5 +1,6 @@
 package io.murmur.sidecar.ledger;
 
+import java.util.Optional;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerSwarm;
 import io.murmur.protocol.roster.Member;
@@ -51,10 +52,8 @@ final class LedgerCards implements LedgerSwarm {
     public synchronized void announce(Bytes card) {
         own = card;
         if (writing.isDone()) {
-            byte[] name = node.self().name().getBytes(StandardCharsets.UTF_8);
-            byte[] value = new byte[1 + name.length + card.length()];
-            ByteBuffer.wrap(value).put((byte) name.length).put(name).put(card.toArray());
-            writing = LedgerGossip.write(node, LedgerGossip.CARD, Bytes.of(value), TREE_TTL);
+            
+            writing = LedgerGossip.write(node, LedgerGossip.CARD, encode(node.self().name(), card), TREE_TTL);
             writtenNanos = System.nanoTime();
         }
     }
@@ -76,20 +75,24 @@ final class LedgerCards implements LedgerSwarm {
         cards.sort(Comparator.comparing((Entry card) -> lives(view, card)).thenComparingLong(Entry::version));
         Map<String, LedgerSwarm.Announced> byName = new TreeMap<>();
         for (Entry card : cards) {
-            byte[] value = card.value();
-            int begin = value.length == 0 ? 1 : 1 + Byte.toUnsignedInt(value[0]);
-            if (begin < value.length) {
-                String name = new String(value, 1, begin - 1, StandardCharsets.UTF_8);
-                byName.put(
-                        name,
-                        new LedgerSwarm.Announced(
-                                name, lives(view, card), Bytes.copyOf(value, begin, value.length - begin)));
-            }
+            decode(card.value(), lives(view, card)).ifPresent(agent -> byName.put(agent.name(), agent));
         }
         return List.copyOf(byName.values());
     }
 
-    private boolean lives(View view, Entry card) {
+    static Bytes encode(String agent, Bytes card) {
+ byte[] name = agent.getBytes(StandardCharsets.UTF_8);
+ return Bytes.of(ByteBuffer.allocate(1 + name.length + card.length()).put((byte) name.length).put(name).put(card.toArray()).array());
+}
+
+static Optional<LedgerSwarm.Announced> decode(byte[] value, boolean alive) {
+ int begin = value.length == 0 ? 1 : 1 + Byte.toUnsignedInt(value[0]);
+ if (begin >= value.length) { return Optional.empty(); }
+ String name = new String(value, 1, begin - 1, StandardCharsets.UTF_8);
+ return Optional.of(new LedgerSwarm.Announced(name, alive, Bytes.copyOf(value, begin, value.length - begin)));
+}
+
+private boolean lives(View view, Entry card) {
         Member owner = view.roster().find(card.owner());
         Status status = owner == null ? Status.LEFT : owner.status();
         return status.live() || (status == Status.LEFT && node.config().hierarchical() && view.isShown(card));
