@@ -89,11 +89,11 @@ public interface Ledger {
     /** Proves a key's value, or its absence, against a root that covers every write acknowledged before this call. */
     CompletableFuture<LedgerProof> prove(String key);
 
-/**
- * Proves that a key was written with a version, even if it has changed since. Fails with {@code COMPACTED} if the
- * shard keeps no such write.
- */
-CompletableFuture<LedgerProof> prove(String key, long version);
+    /**
+     * Proves that a key was written with a version, even if it has changed since. Fails with {@code COMPACTED} if the
+     * shard keeps no such write.
+     */
+    CompletableFuture<LedgerProof> prove(String key, long version);
 
     /** Returns what this agent knows now, without asking another. */
     LedgerStatus status();

@@ -29,8 +29,8 @@ public record LedgerSettings(
     public LedgerSettings {
         require(!name.isEmpty(), "an agent of the ledger needs a name");
         require(bind.getPort() != 0 && !bind.isUnresolved(), "the ledger needs a fixed address and port, not " + bind);
-// With a relative path, Ratis names the file of a snapshot wrongly, and no follower can install it.
-directory = directory.toAbsolutePath();
+        // With a relative path, Ratis names the file of a snapshot wrongly, and no follower can install it.
+        directory = directory.toAbsolutePath();
     }
 
     /**

@@ -16,8 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.Context;
@@ -51,7 +49,8 @@ public final class PeerLinks implements AutoCloseable {
     private final @Nullable SslContext tls;
     private boolean closed;
 
-    public PeerLinks(@Nullable SslContext tls) { this.tls = tls;
+    public PeerLinks(@Nullable SslContext tls) {
+        this.tls = tls;
     }
 
     /** Returns the service that hands requests to a function, which must not block. */
@@ -157,9 +156,11 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     /** Closes all connections once their requests are answered. Further requests open new ones. */
-public void renew() { remove(_ -> true).forEach(ManagedChannel::shutdown); }
+    public void renew() {
+        remove(_ -> true).forEach(ManagedChannel::shutdown);
+    }
 
-@Override
+    @Override
     public void close() {
         synchronized (this) {
             closed = true;

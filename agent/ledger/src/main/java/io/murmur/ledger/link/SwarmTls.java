@@ -1,26 +1,26 @@
 package io.murmur.ledger.link;
 
-import org.apache.ratis.grpc.GrpcUtil;
-import javax.net.ssl.SSLSession;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
-import java.util.Collections;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSslSessionContext;
-import javax.net.ssl.SSLSessionContext;
-import java.security.PublicKey;
 import io.murmur.protocol.wire.Bytes;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSsl;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSslSessionContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -30,31 +30,40 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SwarmTls {
     private final Supplier<List<Bytes>> secrets;
-    private final @Nullable SslContext client; private List<Bytes> known = List.of();
+    private final @Nullable SslContext client;
+    private List<Bytes> known = List.of();
     private volatile List<DerivedCertificate> derived = List.of();
 
     public SwarmTls(Supplier<List<Bytes>> secrets) {
         this.secrets = secrets;
-this.client = current().isEmpty() ? null : GrpcUtil.buildSslContextForClient(config());
-if (client != null && client.sessionContext() instanceof OpenSslSessionContext sessions) { sessions.setSessionCacheEnabled(false); }
+        this.client = current().isEmpty() ? null : GrpcUtil.buildSslContextForClient(config());
+        if (client != null && client.sessionContext() instanceof OpenSslSessionContext sessions) {
+            sessions.setSessionCacheEnabled(false);
+        }
     }
 
     /** Returns the context for incoming connections, or null if the swarm has no secret. */
-public @Nullable SslContext forServer() { return client == null ? null : GrpcUtil.buildSslContextForServer(config()); }
+    public @Nullable SslContext forServer() {
+        return client == null ? null : GrpcUtil.buildSslContextForServer(config());
+    }
 
-/** Returns the context for outgoing connections, or null if the swarm has no secret. */
-public @Nullable SslContext forClient() { return client; }
+    /** Returns the context for outgoing connections, or null if the swarm has no secret. */
+    public @Nullable SslContext forClient() {
+        return client;
+    }
 
-/** Makes the next connections prove their keys. A resumed session would go on under those of its first handshake. */
-public void forgetSessions() {
- if (client != null && !(client.sessionContext() instanceof OpenSslSessionContext)) {
-  SSLSessionContext sessions = client.sessionContext();
-  for (byte[] id : Collections.list(sessions.getIds())) { Optional.ofNullable(sessions.getSession(id)).ifPresent(SSLSession::invalidate); }
- }
-}
+    /** Makes the next connections prove their keys. A resumed session would go on under those of its first handshake. */
+    public void forgetSessions() {
+        if (client != null && !(client.sessionContext() instanceof OpenSslSessionContext)) {
+            SSLSessionContext sessions = client.sessionContext();
+            for (byte[] id : Collections.list(sessions.getIds())) {
+                Optional.ofNullable(sessions.getSession(id)).ifPresent(SSLSession::invalidate);
+            }
+        }
+    }
 
-
-    private GrpcTlsConfig config() { return GrpcTlsConfig.newBuilder()
+    private GrpcTlsConfig config() {
+        return GrpcTlsConfig.newBuilder()
                 .setKeyManager(new Proving())
                 .setTrustManager(new Checking())
                 .setMutualTls(true)
@@ -64,15 +73,21 @@ public void forgetSessions() {
     }
 
     /** Reads the secrets anew, and returns a name for each. The one in use is first. */
-public List<String> refresh() { return current().stream().map(DerivedCertificate::alias).toList(); }
+    public List<String> refresh() {
+        return current().stream().map(DerivedCertificate::alias).toList();
+    }
 
-/** Returns whether the secret behind a key was held at the last reading. */
-boolean holds(PublicKey key) {
- for (DerivedCertificate each : derived) { if (each.certificate().getPublicKey().equals(key)) { return true; } }
- return false;
-}
+    /** Returns whether the secret behind a key was held at the last reading. */
+    boolean holds(PublicKey key) {
+        for (DerivedCertificate each : derived) {
+            if (each.certificate().getPublicKey().equals(key)) {
+                return true;
+            }
+        }
+        return false;
+    }
 
-private synchronized List<DerivedCertificate> current() {
+    private synchronized List<DerivedCertificate> current() {
         List<Bytes> now = List.copyOf(secrets.get());
         if (!now.equals(known)) {
             derived = now.stream().map(DerivedCertificate::of).toList();
@@ -129,8 +144,8 @@ private synchronized List<DerivedCertificate> current() {
 
     private final class Checking extends X509ExtendedTrustManager {
         private void check(X509Certificate[] chain) throws CertificateException {
-            
-if (chain.length == 0 || find(DerivedCertificate.aliasOf(chain[0])).isEmpty()) {
+
+            if (chain.length == 0 || find(DerivedCertificate.aliasOf(chain[0])).isEmpty()) {
                 throw new CertificateException("the other side has no key of this swarm");
             }
         }

@@ -1,6 +1,5 @@
 package io.murmur.ledger.node;
 
-import io.murmur.ledger.state.ShardState;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.link.PeerReply;
@@ -10,6 +9,7 @@ import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardReplica;
 import io.murmur.ledger.request.ShardLanes;
+import io.murmur.ledger.state.ShardState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +42,8 @@ final class JoinedLedger {
         LedgerTrouble.Cause degraded = LedgerTrouble.Cause.DEGRADED;
         chores.repeat("ending late requests", -1, degraded, 50, lanes::expire);
         chores.repeat("reconnecting", -1, degraded, 2000, this::keepConnected);
-        chores.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers); chores.repeat("weighing the replicas", -1, degraded, 1000, this::weighReplicas);
+        chores.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers);
+        chores.repeat("weighing the replicas", -1, degraded, 1000, this::weighReplicas);
         for (ReplicaSlot slot : slots) {
             ShardKeeper keeper = new ShardKeeper(node, slot, lanes);
             chores.repeat("keeping the replica", slot.shard(), LedgerTrouble.Cause.STORAGE, 200, slot::tend);
@@ -89,14 +90,22 @@ final class JoinedLedger {
     }
 
     /** Replicas must take the same writes whatever their heaps, so a small heap can only be reported. */
-private void weighReplicas() {
- long needed = slots.stream().flatMap(slot -> slot.replica().stream()).mapToLong(replica -> replica.read(ShardState::heapBytes)).sum();
- long heap = Runtime.getRuntime().maxMemory();
- node.troubles().set(needed > heap / 4 * 3, -1, LedgerTrouble.Cause.NEARLY_FULL,
-  "the replicas here may need " + (needed >> 20) + " MiB of a heap of " + (heap >> 20) + " MiB: raise -Xmx in MURMUR_JAVA_OPTS");
-}
+    private void weighReplicas() {
+        long needed = slots.stream()
+                .flatMap(slot -> slot.replica().stream())
+                .mapToLong(replica -> replica.read(ShardState::heapBytes))
+                .sum();
+        long heap = Runtime.getRuntime().maxMemory();
+        node.troubles()
+                .set(
+                        needed > heap / 4 * 3,
+                        -1,
+                        LedgerTrouble.Cause.NEARLY_FULL,
+                        "the replicas here may need " + (needed >> 20) + " MiB of a heap of " + (heap >> 20)
+                                + " MiB: raise -Xmx in MURMUR_JAVA_OPTS");
+    }
 
-ShardLanes lanes() {
+    ShardLanes lanes() {
         return lanes;
     }
 

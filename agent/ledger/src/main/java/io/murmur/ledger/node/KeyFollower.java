@@ -1,25 +1,32 @@
 package io.murmur.ledger.node;
 
-import java.util.List;
-import java.io.IOException;
 import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.raft.RaftHost;
+import java.io.IOException;
+import java.util.List;
+
 /** Opens this agent's connections anew when the swarm's keys change, so that none rests on a key that is removed. */
 final class KeyFollower {
- private final NodeContext node;
- private final RaftHost host;
- private final SwarmTls tls;
- private List<String> keys;
+    private final NodeContext node;
+    private final RaftHost host;
+    private final SwarmTls tls;
+    private List<String> keys;
 
- KeyFollower(NodeContext node, RaftHost host, SwarmTls tls) { this.node = node; this.host = host; this.tls = tls; this.keys = tls.refresh(); }
+    KeyFollower(NodeContext node, RaftHost host, SwarmTls tls) {
+        this.node = node;
+        this.host = host;
+        this.tls = tls;
+        this.keys = tls.refresh();
+    }
 
- void look() throws IOException {
-  List<String> before = keys;
-  keys = tls.refresh();
-  if (!before.isEmpty() && !(keys.containsAll(before) && keys.getFirst().equals(before.getFirst()))) {
-   tls.forgetSessions(); node.links().renew();
-   
-host.reconnectAll();
-  }
- }
+    void look() throws IOException {
+        List<String> before = keys;
+        keys = tls.refresh();
+        if (!before.isEmpty() && !(keys.containsAll(before) && keys.getFirst().equals(before.getFirst()))) {
+            tls.forgetSessions();
+            node.links().renew();
+
+            host.reconnectAll();
+        }
+    }
 }

@@ -20,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.jspecify.annotations.Nullable;
 
 /** One agent's part in the ledger, from its start until it is closed. */
@@ -29,7 +28,8 @@ public final class LedgerNode implements AutoCloseable {
     private final LedgerFounding founding;
     private final PeerDesk desk;
     private final RaftHost host;
-    private final Chores chores; private final KeyFollower keys;
+    private final Chores chores;
+    private final KeyFollower keys;
     private volatile @Nullable JoinedLedger joined;
     private volatile String awaited = "this agent has just started";
     private boolean closed;
@@ -39,11 +39,18 @@ public final class LedgerNode implements AutoCloseable {
         SwarmTls tls = new SwarmTls(swarm::secrets);
         CardTable cards = new CardTable(swarm, settings.pacing().replaceAfter());
         node = new NodeContext(
-                settings, machines, file, cards, new PeerLinks(tls.forClient()), new TroubleBoard(swarm::observe), swarm::observe);
+                settings,
+                machines,
+                file,
+                cards,
+                new PeerLinks(tls.forClient()),
+                new TroubleBoard(swarm::observe),
+                swarm::observe);
         founding = new LedgerFounding(node);
         desk = new PeerDesk(node, founding);
         host = new RaftHost(settings, file.self(), tls, PeerLinks.service(desk::answer));
-        keys = new KeyFollower(node, host, tls); chores = new Chores(node.troubles());
+        keys = new KeyFollower(node, host, tls);
+        chores = new Chores(node.troubles());
     }
 
     /**
@@ -86,7 +93,8 @@ public final class LedgerNode implements AutoCloseable {
                 LedgerTrouble.Cause.DEGRADED,
                 100,
                 () -> node.cards().refresh(node.ownCard()));
-        chores.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep); chores.repeat("following the keys", -1, LedgerTrouble.Cause.DEGRADED, 250, keys::look);
+        chores.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep);
+        chores.repeat("following the keys", -1, LedgerTrouble.Cause.DEGRADED, 250, keys::look);
         if (joined == null) {
             chores.repeat("joining the ledger", -1, LedgerTrouble.Cause.STORAGE, 200, this::seek);
         }

@@ -1,6 +1,5 @@
 package io.murmur.ledger.node;
 
-import io.murmur.ledger.state.ChangeFeed;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerProof;
 import io.murmur.ledger.link.PeerReply;
@@ -8,6 +7,7 @@ import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardReplica;
+import io.murmur.ledger.state.ChangeFeed;
 import io.murmur.ledger.state.Parcel;
 import java.util.List;
 import java.util.Optional;
@@ -46,17 +46,21 @@ final class PeerDesk {
             case PeerRequest.Submit(Parcel parcel) -> atLeader(request, replica -> replica.submit(parcel));
             case PeerRequest.Follow(String prefix, long after) ->
                 atLeader(request, replica -> aside(() -> new PeerReply.Changes(replica.follow(prefix, after))));
-            case PeerRequest.Prove wish ->
-                atLeader(request, replica -> aside(() -> prove(replica, wish)));
+            case PeerRequest.Prove wish -> atLeader(request, replica -> aside(() -> prove(replica, wish)));
         };
     }
 
     private static PeerReply prove(ShardReplica replica, PeerRequest.Prove wish) {
-LedgerProof proof = replica.readTree(wish.position(), tree -> tree.prove(wish.key()));
-if (proof.root().position() < wish.position()) { return new PeerReply.Declined("it is behind"); }
-if (wish.version() == 0 || wish.version() == proof.value().version()) { return new PeerReply.Proven(proof); }
-ChangeFeed.Numbered write = replica.read(state -> state.written(wish.key(), wish.version()));
-return new PeerReply.Proven(replica.readTree(0, tree -> tree.prove(write))); }
+        LedgerProof proof = replica.readTree(wish.position(), tree -> tree.prove(wish.key()));
+        if (proof.root().position() < wish.position()) {
+            return new PeerReply.Declined("it is behind");
+        }
+        if (wish.version() == 0 || wish.version() == proof.value().version()) {
+            return new PeerReply.Proven(proof);
+        }
+        ChangeFeed.Numbered write = replica.read(state -> state.written(wish.key(), wish.version()));
+        return new PeerReply.Proven(replica.readTree(0, tree -> tree.prove(write)));
+    }
 
     private CompletableFuture<PeerReply> atSlot(
             PeerRequest request, Function<ReplicaSlot, CompletableFuture<PeerReply>> action) {

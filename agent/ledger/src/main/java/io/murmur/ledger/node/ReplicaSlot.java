@@ -27,7 +27,7 @@ final class ReplicaSlot {
 
     private static final long JOIN_NANOS = 120_000_000_000L;
 
-private final NodeContext node;
+    private final NodeContext node;
     private final RaftHost host;
     private final Charter charter;
     private final int shard;
@@ -77,14 +77,23 @@ private final NodeContext node;
                 stop();
             }
         }
-        report(); }
+        report();
+    }
 
-private void report() { ShardReplica running = replica;
-boolean joining = running != null && running.group().part() == LedgerStatus.Part.JOINING;
-if (joining && System.nanoTime() - triedNanos > JOIN_NANOS) {
- node.troubles().raise("joining", shard, LedgerTrouble.Cause.DEGRADED, "the leader's state has not arrived within two minutes; its log at level debug says why");
-} else { node.troubles().clear("joining", shard); }
-if (running == null || running.group().leader().isPresent() || joining) {
+    private void report() {
+        ShardReplica running = replica;
+        boolean joining = running != null && running.group().part() == LedgerStatus.Part.JOINING;
+        if (joining && System.nanoTime() - triedNanos > JOIN_NANOS) {
+            node.troubles()
+                    .raise(
+                            "joining",
+                            shard,
+                            LedgerTrouble.Cause.DEGRADED,
+                            "the leader's state has not arrived within two minutes; its log at level debug says why");
+        } else {
+            node.troubles().clear("joining", shard);
+        }
+        if (running == null || running.group().leader().isPresent() || joining) {
             ledNanos = System.nanoTime();
         }
         node.troubles()

@@ -137,7 +137,7 @@ final class ShardMover {
             }
         } catch (IOException e) {
             replica.group().reconnect(swap.in());
-if (++failures >= FAILURES_MAX) {
+            if (++failures >= FAILURES_MAX) {
                 failures = 0;
                 shunned.put(swap.in(), System.nanoTime());
             }

@@ -1,6 +1,5 @@
 package io.murmur.ledger.raft;
 
-import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.state.LogBatch;
@@ -17,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.server.RaftServer;
@@ -130,7 +130,7 @@ final class BatchProposer {
     private CompletableFuture<RaftClientReply> append(long call, byte[] entry) {
         try {
             // The server would only hand the request to another thread, and wait for that one.
-return ((RaftClientAsynchronousProtocol) division)
+            return ((RaftClientAsynchronousProtocol) division)
                     .submitClientRequestAsync(RaftClientRequest.newBuilder()
                             .setClientId(client)
                             .setServerId(division.getId())

@@ -1,10 +1,10 @@
 package io.murmur.ledger.raft;
 
 import java.util.concurrent.ArrayBlockingQueue;
-import org.apache.ratis.server.RaftServer;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.AwaitForSignal;
@@ -16,27 +16,46 @@ import org.apache.ratis.util.AwaitForSignal;
  * entry waits for this one, so the shard would stand still until a heartbeat.
  */
 final class PromptAppender extends GrpcLogAppender {
- private final KeptSignal signal = new KeptSignal();
+    private final KeptSignal signal = new KeptSignal();
 
- PromptAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) { super(server, leader, follower); }
+    PromptAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+        super(server, leader, follower);
+    }
 
- @Override public AwaitForSignal getEventAwaitForSignal() { return signal; }
+    @Override
+    public AwaitForSignal getEventAwaitForSignal() {
+        return signal;
+    }
 
- /** Ratis also calls this for every answer and every commit, which give the sender nothing to do. */
- @Override public void notifyLogAppender() {
-  if (!isRunning() || shouldSendAppendEntries()) { signal.signal(); }
- }
+    /** Ratis also calls this for every answer and every commit, which give the sender nothing to do. */
+    @Override
+    public void notifyLogAppender() {
+        if (!isRunning() || shouldSendAppendEntries()) {
+            signal.signal();
+        }
+    }
 
- /** A signal for one thread, which stays until that thread waits. */
- static final class KeptSignal extends AwaitForSignal {
-  private final BlockingQueue<Boolean> given = new ArrayBlockingQueue<>(1);
+    /** A signal for one thread, which stays until that thread waits. */
+    static final class KeptSignal extends AwaitForSignal {
+        private final BlockingQueue<Boolean> given = new ArrayBlockingQueue<>(1);
 
-  KeptSignal() { super("appender"); }
+        KeptSignal() {
+            super("appender");
+        }
 
-  @Override public void signal() { given.offer(true); }
+        @Override
+        public void signal() {
+            given.offer(true);
+        }
 
-  @Override public void await() throws InterruptedException { given.take(); }
+        @Override
+        public void await() throws InterruptedException {
+            given.take();
+        }
 
-  @Override public boolean await(long time, TimeUnit unit) throws InterruptedException { return given.poll(time, unit) != null; }
- }
+        @Override
+        public boolean await(long time, TimeUnit unit) throws InterruptedException {
+            return given.poll(time, unit) != null;
+        }
+    }
 }

@@ -14,7 +14,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -49,7 +48,11 @@ final class RaftGate implements ServerInterceptor {
             call.close(Status.UNIMPLEMENTED, new Metadata());
             return new ServerCall.Listener<>() {};
         }
-        return new GuardedListener<>(call, next.startCall(withPlainVotes(call), headers), Status.FAILED_PRECONDITION.withDescription("no such member here"), message -> admits(message) ? withoutRepeatedMembers(message) : null);
+        return new GuardedListener<>(
+                call,
+                next.startCall(withPlainVotes(call), headers),
+                Status.FAILED_PRECONDITION.withDescription("no such member here"),
+                message -> admits(message) ? withoutRepeatedMembers(message) : null);
     }
 
     /**

@@ -1,15 +1,12 @@
 package io.murmur.ledger.raft;
 
-import io.murmur.ledger.link.SwarmTls;
-import io.murmur.ledger.link.RemovedKeyGuard;
-import java.util.concurrent.ExecutorService;
-import java.util.Optional;
-import java.util.concurrent.Executors;
 import static java.util.Objects.requireNonNull;
 
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.ledger.link.RemovedKeyGuard;
+import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.state.ShardState;
@@ -21,12 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -41,7 +39,6 @@ import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.ProtoUtils;
-import org.jspecify.annotations.Nullable;
 
 /** The Raft server of an agent: one port for all its replicas, which start and stop one by one. */
 public final class RaftHost implements AutoCloseable {
@@ -53,8 +50,7 @@ public final class RaftHost implements AutoCloseable {
     private final LedgerSettings settings;
     private final RaftServer server;
 
-    public RaftHost(
-            LedgerSettings settings, LedgerPeer self, SwarmTls tls, ServerServiceDefinition service)
+    public RaftHost(LedgerSettings settings, LedgerPeer self, SwarmTls tls, ServerServiceDefinition service)
             throws IOException {
         this.settings = settings;
         RaftPeerId id = RaftPeerId.valueOf(self.id());
@@ -63,7 +59,10 @@ public final class RaftHost implements AutoCloseable {
         RaftGate gate = new RaftGate(id, machines);
         GrpcConfigKeys.Server.setServicesCustomizer(
                 parameters,
-                (builder, _) -> builder.addService(service).intercept(gate).intercept(new RemovedKeyGuard(tls)).keepAliveTime(30, TimeUnit.SECONDS));
+                (builder, _) -> builder.addService(service)
+                        .intercept(gate)
+                        .intercept(new RemovedKeyGuard(tls))
+                        .keepAliveTime(30, TimeUnit.SECONDS));
         RaftProperties properties = RaftTuning.of(settings);
         // A new server opens all groups that it finds, and fails if one does. So it is shown their folder afterwards.
         RaftServerConfigKeys.setStorageDir(
@@ -149,15 +148,15 @@ public final class RaftHost implements AutoCloseable {
     }
 
     /** Gives up Raft's connections to all members. Each takes a few seconds to end. */
-public void reconnectAll() throws IOException {
- try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
-  for (RaftGroup group : server.getGroups()) {
-   group.getPeers().forEach(peer -> together.execute(() -> reconnect(ShardGroup.fromRatis(peer))));
-  }
- }
-}
+    public void reconnectAll() throws IOException {
+        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (RaftGroup group : server.getGroups()) {
+                group.getPeers().forEach(peer -> together.execute(() -> reconnect(ShardGroup.fromRatis(peer))));
+            }
+        }
+    }
 
-@Override
+    @Override
     public void close() throws IOException {
         server.close();
     }

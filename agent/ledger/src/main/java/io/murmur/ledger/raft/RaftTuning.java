@@ -1,9 +1,9 @@
 package io.murmur.ledger.raft;
 
-import org.apache.ratis.RaftConfigKeys;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.link.PeerLinks;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -17,7 +17,8 @@ final class RaftTuning {
     private RaftTuning() {}
 
     static RaftProperties of(LedgerSettings settings) {
-        RaftProperties properties = new RaftProperties(); RaftConfigKeys.Rpc.setType(properties, new RaftTransport());
+        RaftProperties properties = new RaftProperties();
+        RaftConfigKeys.Rpc.setType(properties, new RaftTransport());
         GrpcConfigKeys.Server.setHost(properties, settings.bind().getAddress().getHostAddress());
         GrpcConfigKeys.Server.setPort(properties, settings.bind().getPort());
         GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(PeerLinks.MESSAGE_BYTES_MAX));
@@ -51,8 +52,8 @@ final class RaftTuning {
         // Each commit would otherwise be followed by an entry that records it, with a sync of its own.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         // A follower would pass each entry through two more threads on the way to its log.
-RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("4MB"));
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
+        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("4MB"));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.ONE_MB);
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(ENTRY_MAX.getSize() + 8));

@@ -111,11 +111,13 @@ public final class ShardGroup {
     }
 
     /** Gives up the connection to a newcomer that failed. It may be left from an earlier membership, under an old key. */
-public void reconnect(LedgerPeer peer) {
- division.getRaftServer().getServerRpc().handleException(RaftPeerId.valueOf(peer.id()), new IOException("failed"), true);
-}
+    public void reconnect(LedgerPeer peer) {
+        division.getRaftServer()
+                .getServerRpc()
+                .handleException(RaftPeerId.valueOf(peer.id()), new IOException("failed"), true);
+    }
 
-/** Hands the leadership to a follower, without waiting for an election timeout. */
+    /** Hands the leadership to a follower, without waiting for an election timeout. */
     public void handOver(LedgerPeer successor) throws IOException {
         RaftHost.require(division.getRaftServer()
                 .transferLeadership(new TransferLeadershipRequest(

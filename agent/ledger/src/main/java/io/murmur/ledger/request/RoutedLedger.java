@@ -188,9 +188,12 @@ public final class RoutedLedger implements Ledger {
     }
 
     @Override
-    public CompletableFuture<LedgerProof> prove(String key) { return prove(key, 0); }
+    public CompletableFuture<LedgerProof> prove(String key) {
+        return prove(key, 0);
+    }
 
-@Override public CompletableFuture<LedgerProof> prove(String key, long version) {
+    @Override
+    public CompletableFuture<LedgerProof> prove(String key, long version) {
         return request(shards -> {
             int shard = Sharding.shardOf(key, shards.charter().shards());
             RequestTerms terms = terms();

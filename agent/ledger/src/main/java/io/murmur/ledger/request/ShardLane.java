@@ -1,6 +1,5 @@
 package io.murmur.ledger.request;
 
-import java.util.Comparator;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
@@ -11,6 +10,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,15 +33,19 @@ final class ShardLane {
     private static final int OPEN_BYTES_MAX = 32 << 20;
     private static final int COMMAND_BYTES = 512;
     private static final int RETRY_MILLIS = 15;
-private static final int PARKED_MILLIS_MAX = 50;
+    private static final int PARKED_MILLIS_MAX = 50;
 
-/** All commands of a parcel are concurrent, so any order is right. In this one, transactions cannot starve the others. */
-private static final Comparator<Waiting> IN_PARCEL = Comparator.comparing((Waiting waiting) -> !waiting.frees())
- .thenComparing(waiting -> waiting.command instanceof ShardCommand.Prepare).thenComparingInt(waiting -> -waiting.blocked);
+    /** All commands of a parcel are concurrent, so any order is right. In this one, transactions cannot starve the others. */
+    private static final Comparator<Waiting> IN_PARCEL = Comparator.comparing((Waiting waiting) -> !waiting.frees())
+            .thenComparing(waiting -> waiting.command instanceof ShardCommand.Prepare)
+            .thenComparingInt(waiting -> -waiting.blocked);
 
     private record Waiting(
             ShardCommand command, int weight, RequestTerms terms, int blocked, CompletableFuture<ShardAnswer> answer) {
-boolean frees() { return command instanceof ShardCommand.Decide || command instanceof ShardCommand.Finish; } }
+        boolean frees() {
+            return command instanceof ShardCommand.Decide || command instanceof ShardCommand.Finish;
+        }
+    }
 
     private final int shard;
     private final ShardRoutes routes;
@@ -50,7 +54,7 @@ boolean frees() { return command instanceof ShardCommand.Decide || command insta
     private final AtomicInteger openBytes = new AtomicInteger();
     private final Deque<Waiting> queue = new ArrayDeque<>();
     private List<Waiting> parked = new ArrayList<>();
-private List<Waiting> sent = List.of();
+    private List<Waiting> sent = List.of();
     private long sequence;
     private boolean busy;
     private volatile boolean closed;
@@ -73,23 +77,35 @@ private List<Waiting> sent = List.of();
     }
 
     private void enqueue(Waiting waiting) {
-synchronized (this) { queue.add(waiting); }
-wake();
-}
+        synchronized (this) {
+            queue.add(waiting);
+        }
+        wake();
+    }
 
-private synchronized void park(Waiting waiting) {
- List<Waiting> together = parked;
- together.add(new Waiting(waiting.command, waiting.weight, waiting.terms, waiting.blocked + 1, waiting.answer));
- if (together.size() == 1) {
-  after(Math.min(2 + 4 * waiting.blocked, PARKED_MILLIS_MAX), () -> { unpark(together); wake(); });
- }
-}
+    private synchronized void park(Waiting waiting) {
+        List<Waiting> together = parked;
+        together.add(new Waiting(waiting.command, waiting.weight, waiting.terms, waiting.blocked + 1, waiting.answer));
+        if (together.size() == 1) {
+            after(Math.min(2 + 4 * waiting.blocked, PARKED_MILLIS_MAX), () -> {
+                unpark(together);
+                wake();
+            });
+        }
+    }
 
-private synchronized void unpark(List<Waiting> together) {
- if (!together.isEmpty()) { queue.addAll(together); together.clear(); parked = new ArrayList<>(); }
-}
+    private synchronized void unpark(List<Waiting> together) {
+        if (!together.isEmpty()) {
+            queue.addAll(together);
+            together.clear();
+            parked = new ArrayList<>();
+        }
+    }
 
-private void wake() { boolean idle; synchronized (this) { idle = !busy;
+    private void wake() {
+        boolean idle;
+        synchronized (this) {
+            idle = !busy;
             busy = true;
         }
         if (closed) {
@@ -110,7 +126,13 @@ private void wake() { boolean idle; synchronized (this) { idle = !busy;
                     late.add(next);
                 } else {
                     taken.add(next);
-                    bytes += next.weight; } if (next.frees()) { unpark(parked); } } taken.sort(IN_PARCEL);
+                    bytes += next.weight;
+                }
+                if (next.frees()) {
+                    unpark(parked);
+                }
+            }
+            taken.sort(IN_PARCEL);
             sent = taken;
             busy = !taken.isEmpty();
             number = ++sequence;

@@ -60,19 +60,25 @@ public final class ChangeFeed {
     }
 
     Numbered find(String key, long version) {
- for (long number = position; number > forgotten; number--) {
-  if (at(number).version() == version && at(number).key().equals(key)) { return new Numbered(number, at(number)); }
- }
- throw new LedgerException(LedgerException.Reason.COMPACTED, "the key never had version " + version + ", or that write is no longer kept");
-}
+        for (long number = position; number > forgotten; number--) {
+            if (at(number).version() == version && at(number).key().equals(key)) {
+                return new Numbered(number, at(number));
+            }
+        }
+        throw new LedgerException(
+                LedgerException.Reason.COMPACTED,
+                "the key never had version " + version + ", or that write is no longer kept");
+    }
 
-List<LedgerValue> since(long after) {
+    List<LedgerValue> since(long after) {
         return LongStream.rangeClosed(after + 1, position).mapToObj(this::at).toList();
     }
 
-    long bytes() { return bytes; }
+    long bytes() {
+        return bytes;
+    }
 
-long forgotten() {
+    long forgotten() {
         return forgotten;
     }
 

@@ -96,15 +96,21 @@ public final class KeyTree {
     }
 
     /** Proves a past write under a root of its own, which says nothing about other keys. */
-public LedgerProof prove(ChangeFeed.Numbered write) {
- KeyTree alone = new KeyTree(ledger, shard, shards);
- alone.advance(new Delta(true, List.of(write.value()), write.position()));
- LedgerProof proof = alone.prove(write.value().key());
- LedgerRoot root = new LedgerRoot(ledger, shard, shards, write.position(), write.value().version(), proof.root().hash());
- return new LedgerProof(root, proof.value(), proof.path());
-}
+    public LedgerProof prove(ChangeFeed.Numbered write) {
+        KeyTree alone = new KeyTree(ledger, shard, shards);
+        alone.advance(new Delta(true, List.of(write.value()), write.position()));
+        LedgerProof proof = alone.prove(write.value().key());
+        LedgerRoot root = new LedgerRoot(
+                ledger,
+                shard,
+                shards,
+                write.position(),
+                write.value().version(),
+                proof.root().hash());
+        return new LedgerProof(root, proof.value(), proof.path());
+    }
 
-private Hashed leaf(Hash place, LedgerValue row) {
+    private Hashed leaf(Hash place, LedgerValue row) {
         Hashed known = trie.get(place);
         if (known != null && known.value().version() == row.version()) {
             return known;

@@ -187,9 +187,11 @@ public final class ShardState {
     }
 
     /** Returns a write from among the latest changes. Fails with {@code COMPACTED} if it is not there. */
-public ChangeFeed.Numbered written(String key, long version) { return feed.find(key, version); }
+    public ChangeFeed.Numbered written(String key, long version) {
+        return feed.find(key, version);
+    }
 
-/** Returns what brings a tree from a position to the present one. */
+    /** Returns what brings a tree from a position to the present one. */
     public KeyTree.Delta deltaSince(long position) {
         boolean whole = position < feed.forgotten();
         return new KeyTree.Delta(whole, whole ? rows.all() : feed.since(position), position());
@@ -216,9 +218,11 @@ public ChangeFeed.Numbered written(String key, long version) { return feed.find(
     }
 
     /** Estimates what a replica needs: its rows also for a snapshot and the trie, and its latest changes also as cached log. */
-public long heapBytes() { return 4 * rows.bytes() + 2 * feed.bytes(); }
+    public long heapBytes() {
+        return 4 * rows.bytes() + 2 * feed.bytes();
+    }
 
-public long bytes() {
+    public long bytes() {
         return rows.bytes();
     }
 }

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("campaign")
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LedgerFiguresIT {
-/** For three shards in a second. It is more than is asked, since the books refuse some orders. */
-private static final int ORDERS_OFFERED = 4500;
+    /** For three shards in a second. It is more than is asked, since the books refuse some orders. */
+    private static final int ORDERS_OFFERED = 4500;
 
     private static final LedgerSettings.Pacing PATIENT =
             new LedgerSettings.Pacing(Duration.ofSeconds(1), Duration.ofMinutes(1), Duration.ofMinutes(5), 20_000);

@@ -68,9 +68,10 @@ class LedgerMembersIT {
 
     @Test
     void aDeadMemberIsReplacedAndItsSessionsEnd(@TempDir Path folder) throws IOException {
-// The snapshot must also arrive in a directory that is named by a relative path and a link.
-Path link = Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("disk")));
-try (LedgerCluster cluster = new LedgerCluster(Path.of("").toAbsolutePath().relativize(link), 1, "a", "b", "c")) {
+        // The snapshot must also arrive in a directory that is named by a relative path and a link.
+        Path link = Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("disk")));
+        try (LedgerCluster cluster =
+                new LedgerCluster(Path.of("").toAbsolutePath().relativize(link), 1, "a", "b", "c")) {
             cluster.pacing = new LedgerSettings.Pacing(
                     Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofSeconds(1), 10);
             cluster.durable = false;
@@ -97,23 +98,26 @@ try (LedgerCluster cluster = new LedgerCluster(Path.of("").toAbsolutePath().rela
         }
     }
 
-    @Test void theLedgerGoesOnUnderANewKeyAndAnAgentWithTheRemovedOneIsShutOut(@TempDir Path folder) throws IOException {
- try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
-  // c accepts the new key from the start and never reconnects, so only the others can shut it out.
-  List.of("a", "b", "c").forEach(name -> cluster.secrets.put(name, List.of(text("old"), text("new"))));
-  cluster.start("a", "b", "c");
-  List.of("a", "b", "c").forEach(name -> count(cluster.at(name), 1));
-  List.of("a", "b").forEach(name -> cluster.secrets.put(name, List.of(text("new"))));
-  cluster.await("c gets no entries", () -> cluster.reports("c", "no leader"));
-  List.of("a", "b").forEach(name -> count(cluster.at(name), 1));
-  assertEquals(LedgerException.Reason.UNAVAILABLE, failure(cluster.at("c").within(Duration.ofSeconds(1)).get("n")));
-  cluster.secrets.put("c", List.of(text("new")));
-  cluster.stop("a");
-  assertEquals(text("5"), cluster.at("c").get("n").join().value());
- }
-}
+    @Test
+    void theLedgerGoesOnUnderANewKeyAndAnAgentWithTheRemovedOneIsShutOut(@TempDir Path folder) throws IOException {
+        try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
+            // c accepts the new key from the start and never reconnects, so only the others can shut it out.
+            List.of("a", "b", "c").forEach(name -> cluster.secrets.put(name, List.of(text("old"), text("new"))));
+            cluster.start("a", "b", "c");
+            List.of("a", "b", "c").forEach(name -> count(cluster.at(name), 1));
+            List.of("a", "b").forEach(name -> cluster.secrets.put(name, List.of(text("new"))));
+            cluster.await("c gets no entries", () -> cluster.reports("c", "no leader"));
+            List.of("a", "b").forEach(name -> count(cluster.at(name), 1));
+            assertEquals(
+                    LedgerException.Reason.UNAVAILABLE,
+                    failure(cluster.at("c").within(Duration.ofSeconds(1)).get("n")));
+            cluster.secrets.put("c", List.of(text("new")));
+            cluster.stop("a");
+            assertEquals(text("5"), cluster.at("c").get("n").join().value());
+        }
+    }
 
-@Test
+    @Test
     void aDirectoryOrPortThatCannotBeUsedIsNamed(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a")) {
             try (ServerSocket _ = new ServerSocket(cluster.port("a"), 1, InetAddress.getLoopbackAddress())) {

@@ -1,11 +1,11 @@
 package io.murmur.ledger.raft;
 
-import io.murmur.ledger.link.SwarmTls;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.link.PeerLinks;
+import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.node.LedgerCluster;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
@@ -54,7 +54,8 @@ class RaftHostIT {
                 true,
                 new LedgerSettings.Layout(List.of(), 1, 2, 1),
                 LedgerSettings.Pacing.DEFAULT);
-        RaftHost host = new RaftHost(settings, peer(port), new SwarmTls(List::of), PeerLinks.service(_ -> new CompletableFuture<>()));
+        RaftHost host = new RaftHost(
+                settings, peer(port), new SwarmTls(List::of), PeerLinks.service(_ -> new CompletableFuture<>()));
         host.listen();
         return host;
     }

@@ -56,21 +56,24 @@ class ShardLaneTest {
         assertEquals(2000, shard.counter("n"));
     }
 
-    @Test void aWriteGetsItsTurnBetweenTwoTransactionsThatReserveItsKey() {
- SteppedShard shard = new SteppedShard(1000);
- List<LedgerStep> add = List.of(new LedgerStep.Add("n", 1));
- shard.apply(new ShardCommand.Prepare(1, List.of(0, 1), add));
- CompletableFuture<Boolean> open = new CompletableFuture<>();
- ShardLane lane = new ShardLane(0, new Network(parcel -> open.thenApply(_ -> new PeerReply.Answered(shard.apply(parcel)))), LONG);
- var answers = Stream.of(ADD, new ShardCommand.Finish(1, true), new ShardCommand.Prepare(2, List.of(0, 1), add))
-   .map(command -> lane.submit(command, RequestTerms.within(LONG))).toList();
- open.complete(true);
- answers.forEach(CompletableFuture::join);
- shard.apply(new ShardCommand.Finish(2, true));
- assertEquals(3, shard.counter("n"));
-}
+    @Test
+    void aWriteGetsItsTurnBetweenTwoTransactionsThatReserveItsKey() {
+        SteppedShard shard = new SteppedShard(1000);
+        List<LedgerStep> add = List.of(new LedgerStep.Add("n", 1));
+        shard.apply(new ShardCommand.Prepare(1, List.of(0, 1), add));
+        CompletableFuture<Boolean> open = new CompletableFuture<>();
+        ShardLane lane = new ShardLane(
+                0, new Network(parcel -> open.thenApply(_ -> new PeerReply.Answered(shard.apply(parcel)))), LONG);
+        var answers = Stream.of(ADD, new ShardCommand.Finish(1, true), new ShardCommand.Prepare(2, List.of(0, 1), add))
+                .map(command -> lane.submit(command, RequestTerms.within(LONG)))
+                .toList();
+        open.complete(true);
+        answers.forEach(CompletableFuture::join);
+        shard.apply(new ShardCommand.Finish(2, true));
+        assertEquals(3, shard.counter("n"));
+    }
 
-@Test
+    @Test
     void onlyAWriteThatWasSentHasAnUnknownOutcomeAndTheQueueIsBounded() {
         ShardLane lane = new ShardLane(0, new Network(_ -> new CompletableFuture<>()), LONG);
         ShardCommand heavy = new ShardCommand.Run(List.of(new LedgerStep.Put("k", Bytes.of(new byte[1 << 18]))));

@@ -103,27 +103,29 @@ class ShardStateProperties {
         });
     }
 
-    @Property(tries = 20) void everyPastWriteIsProvedAndItsRootProvesNoAbsence(@ForAll long seed) {
- Random random = new Random(seed);
- SteppedShard shard = new SteppedShard(1 << 20);
- List<LedgerValue> written = new ArrayList<>();
- for (int i = 0; i < 20; i++) {
-  LedgerStep.Put put = new LedgerStep.Put("k" + random.nextInt(3), Bytes.of(new byte[] {(byte) i}));
-  written.add(new LedgerValue(put.key(), put.value(), shard.run(put).last().version()));
- }
- for (LedgerValue write : written) {
-  KeyTree tree = new KeyTree("l", 0, 1);
-  LedgerProof proof = tree.prove(shard.state.written(write.key(), write.version()));
-  assertEquals(write, proof.value());
-  assertTrue(KeyTree.verifies(proof));
-  tree.advance(new KeyTree.Delta(true, List.of(write), proof.root().position()));
-  LedgerProof absence = tree.prove("other");
-  assertEquals(proof.root().hash(), absence.root().hash());
-  assertFalse(KeyTree.verifies(new LedgerProof(proof.root(), absence.value(), absence.path())));
- }
-}
+    @Property(tries = 20)
+    void everyPastWriteIsProvedAndItsRootProvesNoAbsence(@ForAll long seed) {
+        Random random = new Random(seed);
+        SteppedShard shard = new SteppedShard(1 << 20);
+        List<LedgerValue> written = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            LedgerStep.Put put = new LedgerStep.Put("k" + random.nextInt(3), Bytes.of(new byte[] {(byte) i}));
+            written.add(new LedgerValue(
+                    put.key(), put.value(), shard.run(put).last().version()));
+        }
+        for (LedgerValue write : written) {
+            KeyTree tree = new KeyTree("l", 0, 1);
+            LedgerProof proof = tree.prove(shard.state.written(write.key(), write.version()));
+            assertEquals(write, proof.value());
+            assertTrue(KeyTree.verifies(proof));
+            tree.advance(new KeyTree.Delta(true, List.of(write), proof.root().position()));
+            LedgerProof absence = tree.prove("other");
+            assertEquals(proof.root().hash(), absence.root().hash());
+            assertFalse(KeyTree.verifies(new LedgerProof(proof.root(), absence.value(), absence.path())));
+        }
+    }
 
-@Property(tries = 200)
+    @Property(tries = 200)
     void oneMoreShardOnlyTakesKeysForItself(@ForAll long key) {
         for (int shards = 1; shards < 10; shards++) {
             int after = Sharding.shardOf("k" + key, shards + 1);

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.api;
 
-import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -22,8 +22,9 @@ import java.util.Map;
  */
 public final class Json {
     /** Jackson would keep its buffers for each thread, and each request has a new thread. */
-private static final JsonFactory FACTORY = JsonFactory.builder().recyclerPool(JsonRecyclerPools.newBoundedPool(8)).build();
-
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .recyclerPool(JsonRecyclerPools.newBoundedPool(8))
+            .build();
 
     private static final ClassValue<List<Method>> FIELDS = new ClassValue<>() {
         @Override

@@ -172,7 +172,8 @@ public final class LedgerDocuments {
             String ledger,
             int shard,
             int shards,
-            long position, @Nullable Long write,
+            long position,
+            @Nullable Long write,
             String shardRoot,
             String path,
             ProofDocument anchor) {
@@ -183,7 +184,8 @@ public final class LedgerDocuments {
                     root.ledger(),
                     root.shard(),
                     root.shards(),
-                    root.position(), root.write() == 0 ? null : root.write(),
+                    root.position(),
+                    root.write() == 0 ? null : root.write(),
                     root.hash().hex(),
                     Documents.base64(proof.path().toArray()),
                     anchor);

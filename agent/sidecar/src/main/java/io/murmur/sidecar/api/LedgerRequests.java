@@ -127,8 +127,11 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
     ApiResponse prove() throws Refused {
         String key = LedgerCalls.name(request);
         String version = request.sent(LedgerRoutes.VERSION);
-if (version != null && !version.matches("[1-9][0-9]{0,17}")) { throw new Refused(Problem.badRequest("version must be one that a write has given, from 1")); }
-LedgerProof proof = calls.ask(ledger -> version == null ? ledger.prove(key) : ledger.prove(key, Long.parseLong(version)));
+        if (version != null && !version.matches("[1-9][0-9]{0,17}")) {
+            throw new Refused(Problem.badRequest("version must be one that a write has given, from 1"));
+        }
+        LedgerProof proof =
+                calls.ask(ledger -> version == null ? ledger.prove(key) : ledger.prove(key, Long.parseLong(version)));
         LedgerRoots.Anchor anchor = calls.host().roots().anchor(proof.root());
         if (anchor == null) {
             throw new Refused(Problem.of(

@@ -27,8 +27,9 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
     static final Parameter DEADLINE =
             Parameter.query("deadline", "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`.");
     static final Parameter PREFIX = Parameter.query("prefix", "Only keys of the ledger that begin with this text.");
-    static final Parameter VERSION = Parameter.query("version", "The version of a write to prove, even if the key has changed since.");
-static final Parameter TTL = new Parameter(
+    static final Parameter VERSION =
+            Parameter.query("version", "The version of a write to prove, even if the key has changed since.");
+    static final Parameter TTL = new Parameter(
             "ttl",
             false,
             "How long the session lasts after each renewal, from `1s` to `1d`.",

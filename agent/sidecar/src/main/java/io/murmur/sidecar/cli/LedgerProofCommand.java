@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli;
 
-import picocli.CommandLine.Option;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -12,11 +12,16 @@ final class LedgerProofCommand extends ApiCommand {
     @Parameters(paramLabel = "KEY")
     private String key = "";
 
-    @Option(names = "--at-version", paramLabel = "N", description = "Prove the write with this version, even if the key has changed since.") private @Nullable Long version;
+    @Option(
+            names = "--at-version",
+            paramLabel = "N",
+            description = "Prove the write with this version, even if the key has changed since.")
+    private @Nullable Long version;
 
-@Override
+    @Override
     public Integer call() {
-        out().println(client().get("/v1/ledger-proofs/" + Client.escaped(key) + (version == null ? "" : "?version=" + version)));
+        out().println(client().get(
+                        "/v1/ledger-proofs/" + Client.escaped(key) + (version == null ? "" : "?version=" + version)));
         return 0;
     }
 }

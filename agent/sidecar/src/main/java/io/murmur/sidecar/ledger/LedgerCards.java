@@ -1,6 +1,5 @@
 package io.murmur.sidecar.ledger;
 
-import java.util.Optional;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerSwarm;
 import io.murmur.protocol.roster.Member;
@@ -17,6 +16,7 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -52,8 +52,9 @@ final class LedgerCards implements LedgerSwarm {
     public synchronized void announce(Bytes card) {
         own = card;
         if (writing.isDone()) {
-            
-            writing = LedgerGossip.write(node, LedgerGossip.CARD, encode(node.self().name(), card), TREE_TTL);
+
+            writing = LedgerGossip.write(
+                    node, LedgerGossip.CARD, encode(node.self().name(), card), TREE_TTL);
             writtenNanos = System.nanoTime();
         }
     }
@@ -81,18 +82,24 @@ final class LedgerCards implements LedgerSwarm {
     }
 
     static Bytes encode(String agent, Bytes card) {
- byte[] name = agent.getBytes(StandardCharsets.UTF_8);
- return Bytes.of(ByteBuffer.allocate(1 + name.length + card.length()).put((byte) name.length).put(name).put(card.toArray()).array());
-}
+        byte[] name = agent.getBytes(StandardCharsets.UTF_8);
+        return Bytes.of(ByteBuffer.allocate(1 + name.length + card.length())
+                .put((byte) name.length)
+                .put(name)
+                .put(card.toArray())
+                .array());
+    }
 
-static Optional<LedgerSwarm.Announced> decode(byte[] value, boolean alive) {
- int begin = value.length == 0 ? 1 : 1 + Byte.toUnsignedInt(value[0]);
- if (begin >= value.length) { return Optional.empty(); }
- String name = new String(value, 1, begin - 1, StandardCharsets.UTF_8);
- return Optional.of(new LedgerSwarm.Announced(name, alive, Bytes.copyOf(value, begin, value.length - begin)));
-}
+    static Optional<LedgerSwarm.Announced> decode(byte[] value, boolean alive) {
+        int begin = value.length == 0 ? 1 : 1 + Byte.toUnsignedInt(value[0]);
+        if (begin >= value.length) {
+            return Optional.empty();
+        }
+        String name = new String(value, 1, begin - 1, StandardCharsets.UTF_8);
+        return Optional.of(new LedgerSwarm.Announced(name, alive, Bytes.copyOf(value, begin, value.length - begin)));
+    }
 
-private boolean lives(View view, Entry card) {
+    private boolean lives(View view, Entry card) {
         Member owner = view.roster().find(card.owner());
         Status status = owner == null ? Status.LEFT : owner.status();
         return status.live() || (status == Status.LEFT && node.config().hierarchical() && view.isShown(card));

@@ -41,7 +41,8 @@ public final class LedgerRoots {
     /** Returns the value of the entry that tells a root. Verifiers compare it byte for byte. */
     static Bytes note(LedgerRoot root) {
         String text = "ledger " + root.ledger() + " shard " + root.shard() + " of " + root.shards() + " position "
-                + root.position() + (root.write() == 0 ? "" : " write " + root.write()) + " root " + root.hash().hex();
+                + root.position() + (root.write() == 0 ? "" : " write " + root.write()) + " root "
+                + root.hash().hex();
         return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -200,7 +200,7 @@ public final class Sidecar implements AutoCloseable {
             }
         };
         // Looks that a pause has missed are not made up, because some parts count them as time.
-var _ = watch.scheduleWithFixedDelay(guarded, 1, seconds, TimeUnit.SECONDS);
+        var _ = watch.scheduleWithFixedDelay(guarded, 1, seconds, TimeUnit.SECONDS);
     }
 
     /** An agent that may vote leaves a request for its authority beside its store. An agent without a store cannot be a voter. */

@@ -25,7 +25,7 @@ final class Absences {
     private final Node node;
     private final Catalogue catalogue;
     private final OwnEntries entries;
-private final SignsOfLife signs = new SignsOfLife();
+    private final SignsOfLife signs = new SignsOfLife();
 
     Absences(Node node, Catalogue catalogue, OwnEntries entries) {
         this.node = node;
@@ -47,9 +47,11 @@ private final SignsOfLife signs = new SignsOfLife();
         long self = node.self().id();
         Map<Long, Long> owners = catalogue.owners();
         catalogue.silence(signs.look(owners));
-if (catalogue.isAbsent(self, owners.getOrDefault(self, Long.MAX_VALUE))) {
+        if (catalogue.isAbsent(self, owners.getOrDefault(self, Long.MAX_VALUE))) {
             entries.renew();
-        } else if (signs.isDue(self)) { entries.renewOneService(); }
+        } else if (signs.isDue(self)) {
+            entries.renewOneService();
+        }
         View view = node.view();
         Leadership leadership = view.leadership();
         boolean leads = leadership != null && leadership.acts(node.nowNanos());

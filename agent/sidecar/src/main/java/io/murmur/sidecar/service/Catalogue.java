@@ -47,7 +47,7 @@ public final class Catalogue implements Observer {
     private boolean restored;
 
     private Set<Long> silent = Set.of();
-private boolean changed;
+    private boolean changed;
     private volatile long changes;
 
     /** Names an entry: its owner, and the name that it chose. */
@@ -245,10 +245,15 @@ private boolean changed;
     }
 
     /** Takes the agents of a tree that give no sign of life. */
-synchronized void silence(Set<Long> agents) { changed |= !agents.equals(silent); silent = agents; }
+    synchronized void silence(Set<Long> agents) {
+        changed |= !agents.equals(silent);
+        silent = agents;
+    }
 
-/** Returns whether an agent of a tree is silent, or its group says that it died after it told something. */
-synchronized boolean isAbsent(long agent, long version) { return silent.contains(agent) || absent.getOrDefault(agent, Long.MIN_VALUE) > version; }
+    /** Returns whether an agent of a tree is silent, or its group says that it died after it told something. */
+    synchronized boolean isAbsent(long agent, long version) {
+        return silent.contains(agent) || absent.getOrDefault(agent, Long.MIN_VALUE) > version;
+    }
 
     /** Returns which members an agent says are dead, and the version of that; null if it says nothing. */
     synchronized Map.@Nullable Entry<Long, Set<Long>> absentBy(long agent) {

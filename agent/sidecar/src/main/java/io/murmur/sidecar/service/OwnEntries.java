@@ -88,12 +88,18 @@ final class OwnEntries {
     }
 
     /** Writes one service again, as a sign of life. */
-synchronized void renewOneService() {
- wishes.entrySet().stream().filter(wish -> wish.getKey().startsWith(Catalogue.SERVICE) && wish.getValue().value != null && wish.getValue().writing.isDone())
- .findAny().ifPresent(wish -> { var _ = write(wish.getKey(), Catalogue.key(node.writer(), wish.getKey()), wish.getValue().value); });
-}
+    synchronized void renewOneService() {
+        wishes.entrySet().stream()
+                .filter(wish -> wish.getKey().startsWith(Catalogue.SERVICE)
+                        && wish.getValue().value != null
+                        && wish.getValue().writing.isDone())
+                .findAny()
+                .ifPresent(wish -> {
+                    var _ = write(wish.getKey(), Catalogue.key(node.writer(), wish.getKey()), wish.getValue().value);
+                });
+    }
 
-/** Writes again what was refused, was deleted by mistake, or is about to end. */
+    /** Writes again what was refused, was deleted by mistake, or is about to end. */
     synchronized void look() {
         Map.copyOf(wishes).forEach((name, wish) -> {
             if (wish.writing.isDone()) {

@@ -221,7 +221,9 @@ public class LedgerApiIT {
                 "ledger/" + "k".repeat(1_025),
                 "ledger/k?deadline=1h",
                 "ledger-watch?since=x",
-                "ledger-proofs/", "ledger-proofs/k?version=0", "ledger-proofs/k?version=x",
+                "ledger-proofs/",
+                "ledger-proofs/k?version=0",
+                "ledger-proofs/k?version=x",
                 "locks/")) {
             assertProblem(400, api.get("/v1/" + path));
         }

@@ -1,28 +1,36 @@
 package io.murmur.sidecar.ledger;
 
-import java.util.Optional;
-import io.murmur.ledger.api.LedgerSwarm;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.util.HexFormat;
-import io.murmur.protocol.wire.Bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.murmur.ledger.placement.LedgerPeer;
-import java.util.Arrays;
+
+import io.murmur.ledger.api.LedgerSwarm;
 import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.protocol.wire.Bytes;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
 /** Agents of neighbouring releases find each other's ledger by this entry. */
 class LedgerCardsTest {
- private static final byte[] WRITTEN = HexFormat.of().parseHex("03616461020c6164617e30311c3132372e302e302e313a3739343804657504306104000402026d");
- private static final AgentCard CARD = new AgentCard(new LedgerPeer("ada~01", "127.0.0.1:7948"), "eu", "0a", List.of(0, 2), List.of("m"));
+    private static final byte[] WRITTEN =
+            HexFormat.of().parseHex("03616461020c6164617e30311c3132372e302e302e313a3739343804657504306104000402026d");
+    private static final AgentCard CARD =
+            new AgentCard(new LedgerPeer("ada~01", "127.0.0.1:7948"), "eu", "0a", List.of(0, 2), List.of("m"));
 
- @Test void anEntryOfVersionOneIsReadAndWritten() {
-  Bytes card = Bytes.of(AgentCard.FORMAT.encode(CARD));
-  assertEquals("murmur/ledger/card", LedgerGossip.CARD);
-  assertEquals(Bytes.of(WRITTEN), LedgerCards.encode("ada", card));
-  assertEquals(Optional.of(new LedgerSwarm.Announced("ada", true, card)), LedgerCards.decode(WRITTEN, true));
- }
+    @Test
+    void anEntryOfVersionOneIsReadAndWritten() {
+        Bytes card = Bytes.of(AgentCard.FORMAT.encode(CARD));
+        assertEquals("murmur/ledger/card", LedgerGossip.CARD);
+        assertEquals(Bytes.of(WRITTEN), LedgerCards.encode("ada", card));
+        assertEquals(Optional.of(new LedgerSwarm.Announced("ada", true, card)), LedgerCards.decode(WRITTEN, true));
+    }
 
- @Test void anEntryWithoutACardIsIgnored() {
-  for (int length = 0; length <= 4; length++) { assertEquals(Optional.empty(), LedgerCards.decode(Arrays.copyOf(WRITTEN, length), true)); }
- }
+    @Test
+    void anEntryWithoutACardIsIgnored() {
+        for (int length = 0; length <= 4; length++) {
+            assertEquals(Optional.empty(), LedgerCards.decode(Arrays.copyOf(WRITTEN, length), true));
+        }
+    }
 }

@@ -104,8 +104,8 @@ class LedgerChaosIT {
         System.out.println("after all five were killed: " + counts);
         assertEquals(HISTORIES, counts.get("linearizable"));
         assertTrue(counts.getOrDefault("falsified: Illegal", 0) > HISTORIES / 2, "the histories say too little");
-assertEquals(0, counts.getOrDefault("falsified: Ok", 0), "the checker accepts a stale read");
-assertTrue(counts.getOrDefault("under a lock", 0) > HISTORIES, "the lock is hardly taken");
+        assertEquals(0, counts.getOrDefault("falsified: Ok", 0), "the checker accepts a stale read");
+        assertTrue(counts.getOrDefault("under a lock", 0) > HISTORIES, "the lock is hardly taken");
     }
 
     private void awaitWell() throws Exception {

@@ -1,60 +1,73 @@
 package io.murmur.sidecar.ledger;
 
-import java.net.InetAddress;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
-import io.murmur.protocol.wire.Bytes;
-import org.junit.jupiter.api.Tag;
-import java.util.ArrayList;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.List;
-import java.net.NetworkInterface;
-import io.murmur.sidecar.run.Ports;
 import static java.util.Objects.requireNonNull;
-import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.murmur.ledger.api.Ledger;
-import java.util.concurrent.locks.LockSupport;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.ledger.api.Ledger;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.run.Ports;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 /** The ledger in swarms that are laid out otherwise than three agents in one group. */
-@Tag("campaign") @Timeout(300)
+@Tag("campaign")
+@Timeout(300)
 class LedgerLayoutsIT {
- @Test void fiveReplicasInATreeOutliveAllAgentsOfAGroup(@TempDir Path folder) throws Exception {
-  List<String> names = new ArrayList<>(List.of("a", "b", "c", "d", "e"));
-  try (LocalLedger swarm = new LocalLedger(folder, names.toArray(String[]::new))) {
-   for (String name : names) { swarm.start(name, Map.of("swarm.topology", "hierarchical", "tree.groupMax", "4", "tree.groupMin", "2")); }
-   swarm.awaitLeaders();
-   List<String> pair = List.of();
-   while (pair.size() != 2 && !Thread.currentThread().isInterrupted()) {
-    LockSupport.parkNanos(50_000_000);
-    pair = names.stream().filter(name -> swarm.agent(name).node().view().roster().live() == 2).toList();
-   }
-   Ledger doomed = requireNonNull(swarm.agent(pair.getFirst()).ledger()).ledger();
-   long session = doomed.openSession(Duration.ofHours(1)).join();
-   doomed.acquire("chief", session, 1, Bytes.NONE, Duration.ZERO).join();
-   swarm.at(pair.getFirst(), "ledger put colour red").done();
-   names.removeAll(pair);
-   assertEquals(1, swarm.at(names.getFirst(), "lock --wait=40s chief", "--", "true").code(), "a live holder keeps its lock for longer than a card lasts");
+    @Test
+    void fiveReplicasInATreeOutliveAllAgentsOfAGroup(@TempDir Path folder) throws Exception {
+        List<String> names = new ArrayList<>(List.of("a", "b", "c", "d", "e"));
+        try (LocalLedger swarm = new LocalLedger(folder, names.toArray(String[]::new))) {
+            for (String name : names) {
+                swarm.start(name, Map.of("swarm.topology", "hierarchical", "tree.groupMax", "4", "tree.groupMin", "2"));
+            }
+            swarm.awaitLeaders();
+            List<String> pair = List.of();
+            while (pair.size() != 2 && !Thread.currentThread().isInterrupted()) {
+                LockSupport.parkNanos(50_000_000);
+                pair = names.stream()
+                        .filter(name -> swarm.agent(name).node().view().roster().live() == 2)
+                        .toList();
+            }
+            Ledger doomed =
+                    requireNonNull(swarm.agent(pair.getFirst()).ledger()).ledger();
+            long session = doomed.openSession(Duration.ofHours(1)).join();
+            doomed.acquire("chief", session, 1, Bytes.NONE, Duration.ZERO).join();
+            swarm.at(pair.getFirst(), "ledger put colour red").done();
+            names.removeAll(pair);
+            assertEquals(
+                    1,
+                    swarm.at(names.getFirst(), "lock --wait=40s chief", "--", "true")
+                            .code(),
+                    "a live holder keeps its lock for longer than a card lasts");
 
-   pair.forEach(swarm::stop);
-   swarm.awaitLeaders();
-   assertEquals("red", swarm.at(names.getFirst(), "ledger get colour").done());
-   swarm.at(names.getFirst(), "lock --wait=2m chief", "--", "true").done();
-  }
- }
+            pair.forEach(swarm::stop);
+            swarm.awaitLeaders();
+            assertEquals("red", swarm.at(names.getFirst(), "ledger get colour").done());
+            swarm.at(names.getFirst(), "lock --wait=2m chief", "--", "true").done();
+        }
+    }
 
- @Test void membersReachEachOtherByIpv6(@TempDir Path folder) throws Exception {
-  assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null, "skipped: no IPv6 here");
-  try (LocalLedger swarm = new LocalLedger(folder, "a", "b")) {
-   List<Integer> ports = Ports.free(2);
-   swarm.start("a", Map.of("ledger.bind", "[::1]:" + ports.getFirst()));
-   swarm.start("b", Map.of("ledger.bind", "[::1]:" + ports.getLast()));
-   swarm.awaitLeaders();
-   swarm.at("a", "ledger put colour red").done();
-   assertEquals("red", swarm.at("b", "ledger get colour").done());
-  }
- }
+    @Test
+    void membersReachEachOtherByIpv6(@TempDir Path folder) throws Exception {
+        assumeTrue(NetworkInterface.getByInetAddress(InetAddress.ofLiteral("::1")) != null, "skipped: no IPv6 here");
+        try (LocalLedger swarm = new LocalLedger(folder, "a", "b")) {
+            List<Integer> ports = Ports.free(2);
+            swarm.start("a", Map.of("ledger.bind", "[::1]:" + ports.getFirst()));
+            swarm.start("b", Map.of("ledger.bind", "[::1]:" + ports.getLast()));
+            swarm.awaitLeaders();
+            swarm.at("a", "ledger put colour red").done();
+            assertEquals("red", swarm.at("b", "ledger get colour").done());
+        }
+    }
 }

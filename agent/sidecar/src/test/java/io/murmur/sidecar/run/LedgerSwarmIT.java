@@ -1,10 +1,10 @@
 package io.murmur.sidecar.run;
 
-import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.api.Json;
+import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeysDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerProofDocument;
 import io.murmur.sidecar.health.Trouble;
@@ -139,17 +139,22 @@ class LedgerSwarmIT {
         assertEquals(2, verify("{}", root).code());
     }
 
-    @Test void aWriteIsProvedAfterItsKeyHasChanged() throws Exception {
- long version = Json.read(swarm.at("ada", "ledger put bid low --json").done(), LedgerKeyDocument.class).version();
- swarm.at("ada", "ledger put bid high").done();
- String proof = swarm.at("ben", "ledger proof bid --at-version=" + version).done();
- String signer = "--signer=" + swarm.agent("ben").node().writer().hex();
- assertTrue(verify(proof, signer).done().startsWith("bid = low"));
- assertEquals(1, verify(proof.replace("\"write\":" + version + ",", ""), signer).code());
- assertEquals(1, swarm.at("ben", "ledger proof bid --at-version=999999").code());
-}
+    @Test
+    void aWriteIsProvedAfterItsKeyHasChanged() throws Exception {
+        long version = Json.read(swarm.at("ada", "ledger put bid low --json").done(), LedgerKeyDocument.class)
+                .version();
+        swarm.at("ada", "ledger put bid high").done();
+        String proof =
+                swarm.at("ben", "ledger proof bid --at-version=" + version).done();
+        String signer = "--signer=" + swarm.agent("ben").node().writer().hex();
+        assertTrue(verify(proof, signer).done().startsWith("bid = low"));
+        assertEquals(
+                1,
+                verify(proof.replace("\"write\":" + version + ",", ""), signer).code());
+        assertEquals(1, swarm.at("ben", "ledger proof bid --at-version=999999").code());
+    }
 
-private static Ran verify(String proof, String trusted) throws IOException {
+    private static Ran verify(String proof, String trusted) throws IOException {
         return Ran.of(
                 "ledger",
                 "verify",

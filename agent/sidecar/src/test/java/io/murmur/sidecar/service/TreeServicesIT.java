@@ -1,32 +1,28 @@
 package io.murmur.sidecar.service;
 
-import java.util.Set;
-import java.util.HashSet;
-import java.util.Collections;
-import org.junit.jupiter.api.Tag;
 import static java.util.Objects.requireNonNull;
-import java.util.Comparator;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.ServiceSpec;
 import io.murmur.hierarchical.agent.TreeView;
-import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Status;
-import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.service.Services.Search;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -60,13 +56,21 @@ class TreeServicesIT {
     }
 
     private synchronized void await(String what, BooleanSupplier condition) throws InterruptedException {
- long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
- while (!condition.getAsBoolean()) {
-  assertTrue(System.nanoTime() - end < 0, () -> "never: " + what + swarm.stream().map(one -> "\n" + one.node().view().tree()).toList());
-  TimeUnit.MILLISECONDS.timedWait(this, 50);
- } }
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
+        while (!condition.getAsBoolean()) {
+            assertTrue(
+                    System.nanoTime() - end < 0,
+                    () -> "never: " + what
+                            + swarm.stream()
+                                    .map(one -> "\n" + one.node().view().tree())
+                                    .toList());
+            TimeUnit.MILLISECONDS.timedWait(this, 50);
+        }
+    }
 
-    private static long group(Sidecar one) { return requireNonNull(one.node().view().leadership()).group(); }
+    private static long group(Sidecar one) {
+        return requireNonNull(one.node().view().leadership()).group();
+    }
 
     /** Whether an agent has come into a group that is whole, and is led. */
     private static boolean settled(Sidecar one) {
@@ -77,46 +81,69 @@ class TreeServicesIT {
                 && one.node().view().roster().live() <= GROUP_MAX;
     }
 
-    private static List<String> found(Sidecar by) { return by.operations().services().find("web", ANY).stream().map(Instance::agent).toList(); }
+    private static List<String> found(Sidecar by) {
+        return by.operations().services().find("web", ANY).stream()
+                .map(Instance::agent)
+                .toList();
+    }
 
     /** Two agents of different groups. */
-private record Apart(Sidecar seeker, Sidecar owner) {}
+    private record Apart(Sidecar seeker, Sidecar owner) {}
 
-/** Starts a tree, and has a service of the group that comes first by its size found in another one. */
-private Apart register(Comparator<Integer> bySize) throws Exception {
- for (int i = 0; i < AGENTS; i++) { start(); }
- await("groups form", () -> swarm.stream().allMatch(TreeServicesIT::settled));
- Sidecar owner = Collections.min(swarm, Comparator.comparing(one -> one.node().view().roster().live(), bySize));
- Sidecar seeker = swarm.stream().filter(other -> group(other) != group(owner)).findFirst().orElseThrow();
- 
- owner.operations().services().register(ServiceSpec.read("web", "{port: 80}")).get(30, TimeUnit.SECONDS);
- await("the service is found", () -> found(seeker).equals(List.of(owner.node().self().name())));
- return new Apart(seeker, owner);
-}
+    /** Starts a tree, and has a service of the group that comes first by its size found in another one. */
+    private Apart register(Comparator<Integer> bySize) throws Exception {
+        for (int i = 0; i < AGENTS; i++) {
+            start();
+        }
+        await("groups form", () -> swarm.stream().allMatch(TreeServicesIT::settled));
+        Sidecar owner = Collections.min(
+                swarm, Comparator.comparing(one -> one.node().view().roster().live(), bySize));
+        Sidecar seeker = swarm.stream()
+                .filter(other -> group(other) != group(owner))
+                .findFirst()
+                .orElseThrow();
 
-@Test void aDeadMemberOfAnotherGroupIsNotFound() throws Exception {
- Apart two = register(Comparator.reverseOrder());
- two.owner.node().kill();
- await("the service is gone", () -> found(two.seeker).isEmpty());
-}
+        owner.operations()
+                .services()
+                .register(ServiceSpec.read("web", "{port: 80}"))
+                .get(30, TimeUnit.SECONDS);
+        await(
+                "the service is found",
+                () -> found(seeker).equals(List.of(owner.node().self().name())));
+        return new Apart(seeker, owner);
+    }
 
-/** The smallest group has two members as a rule, and has no leader after the death of one. */
-@Test @Tag("campaign") void aServiceIsGoneThoughNoLeaderIsLeftToTellIt() throws Exception {
- Apart two = register(Comparator.naturalOrder());
- two.owner.node().kill();
- await("the service is gone", () -> found(two.seeker).isEmpty());
-}
+    @Test
+    void aDeadMemberOfAnotherGroupIsNotFound() throws Exception {
+        Apart two = register(Comparator.reverseOrder());
+        two.owner.node().kill();
+        await("the service is gone", () -> found(two.seeker).isEmpty());
+    }
 
-@Test @Tag("campaign") void aGroupGivesSignsOfLifeUntilAllOfItDies() throws Exception {
- Apart two = register(Comparator.naturalOrder());
- Set<Long> versions = new HashSet<>();
- await("four signs of life", () -> {
-  List<Instance> found = two.seeker.operations().services().find("web", ANY);
-  assertEquals(1, found.size());
-  versions.add(found.getFirst().version());
-  return versions.size() > 4;
- });
- swarm.stream().filter(one -> group(one) == group(two.owner)).toList().forEach(one -> one.node().kill());
- await("the service is gone", () -> found(two.seeker).isEmpty());
-}
+    /** The smallest group has two members as a rule, and has no leader after the death of one. */
+    @Test
+    @Tag("campaign")
+    void aServiceIsGoneThoughNoLeaderIsLeftToTellIt() throws Exception {
+        Apart two = register(Comparator.naturalOrder());
+        two.owner.node().kill();
+        await("the service is gone", () -> found(two.seeker).isEmpty());
+    }
+
+    @Test
+    @Tag("campaign")
+    void aGroupGivesSignsOfLifeUntilAllOfItDies() throws Exception {
+        Apart two = register(Comparator.naturalOrder());
+        Set<Long> versions = new HashSet<>();
+        await("four signs of life", () -> {
+            List<Instance> found = two.seeker.operations().services().find("web", ANY);
+            assertEquals(1, found.size());
+            versions.add(found.getFirst().version());
+            return versions.size() > 4;
+        });
+        swarm.stream()
+                .filter(one -> group(one) == group(two.owner))
+                .toList()
+                .forEach(one -> one.node().kill());
+        await("the service is gone", () -> found(two.seeker).isEmpty());
+    }
 }
