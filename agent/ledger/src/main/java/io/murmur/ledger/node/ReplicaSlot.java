@@ -83,16 +83,7 @@ final class ReplicaSlot {
     private void report() {
         ShardReplica running = replica;
         boolean joining = running != null && running.group().part() == LedgerStatus.Part.JOINING;
-        if (joining && System.nanoTime() - triedNanos > JOIN_NANOS) {
-            node.troubles()
-                    .raise(
-                            "joining",
-                            shard,
-                            LedgerTrouble.Cause.DEGRADED,
-                            "the leader's state has not arrived within two minutes; its log at level debug says why");
-        } else {
-            node.troubles().clear("joining", shard);
-        }
+        reportStandstill(joining);
         if (running == null || running.group().leader().isPresent() || joining) {
             ledNanos = System.nanoTime();
         }
@@ -110,7 +101,14 @@ final class ReplicaSlot {
                         "it holds more than nine tenths of what it may");
     }
 
-    private void keepRunning(ShardSeat seat) throws IOException {
+    private void reportStandstill(boolean joining) {
+boolean late = joining && System.nanoTime() - triedNanos > JOIN_NANOS;
+boolean stalled = replica().filter(running -> running.waited().compareTo(node.electionTimeouts(10)) > 0).isPresent();
+node.troubles().set("standstill", late || stalled, shard, LedgerTrouble.Cause.DEGRADED,
+ late ? "the leader's state has not arrived within two minutes; log.level debug says why" : "an entry is not applied for long; a disk or a state machine may hang");
+}
+
+private void keepRunning(ShardSeat seat) throws IOException {
         ShardReplica running = replica;
         boolean rested = System.nanoTime() - triedNanos >= RESTART_NANOS;
         requireRoom(running == null ? START_BYTES : STOP_BYTES);

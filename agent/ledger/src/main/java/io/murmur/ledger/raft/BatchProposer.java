@@ -1,5 +1,6 @@
 package io.murmur.ledger.raft;
 
+import java.time.Duration;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.state.LogBatch;
@@ -40,7 +41,7 @@ final class BatchProposer {
     private final AtomicLong calls = new AtomicLong();
     private final Deque<Offered> queue = new ArrayDeque<>();
     private int queuedBytes;
-    private boolean busy;
+    private boolean busy; private long takenNanos;
 
     BatchProposer(RaftServer.Division division, ShardMachine machine, Consumer<LedgerEvent> events) {
         this.division = division;
@@ -59,13 +60,16 @@ final class BatchProposer {
             if (busy) {
                 return offered.reply;
             }
-            busy = true;
+            busy = true; takenNanos = System.nanoTime();
         }
         proposeNext();
         return offered.reply;
     }
 
-    private synchronized List<Offered> take() {
+    /** Returns for how long the present entry has been under way. */
+synchronized Duration waited() { return Duration.ofNanos(busy ? System.nanoTime() - takenNanos : 0); }
+
+private synchronized List<Offered> take() {
         List<Offered> taken = new ArrayList<>();
         int bytes = 0;
         while (!queue.isEmpty() && (taken.isEmpty() || bytes + queue.element().weight <= BATCH_BYTES)) {
@@ -73,7 +77,7 @@ final class BatchProposer {
             taken.add(queue.remove());
         }
         queuedBytes -= bytes;
-        busy = !taken.isEmpty();
+        busy = !taken.isEmpty(); takenNanos = System.nanoTime();
         return taken;
     }
 

@@ -1,5 +1,8 @@
 package io.murmur.ledger.raft;
 
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.jspecify.annotations.Nullable;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -10,10 +13,10 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.util.AwaitForSignal;
 
 /**
- * Ratis's sender of entries to one follower, woken exactly when it has something to send.
+ * Ratis's sender of entries to one follower, for a log with one entry under way.
  *
- * <p>Ratis drops a signal that comes just before the sender waits, and counts on the next entry to wake it. Here the next
- * entry waits for this one, so the shard would stand still until a heartbeat.
+ * <p>Ratis counts on the next entry to make up for two losses: of a signal that comes just before the sender waits, and of
+ * an acknowledgement on a connection that breaks. Here the next entry waits for this one, so the shard would stand still.
  */
 final class PromptAppender extends GrpcLogAppender {
     private final KeptSignal signal = new KeptSignal();
@@ -35,7 +38,19 @@ final class PromptAppender extends GrpcLogAppender {
         }
     }
 
-    /** A signal for one thread, which stays until that thread waits. */
+    /** The answer to a heartbeat acknowledges no entry. So the last entry follows it again, if a commit waits in vain. */
+@Override public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat) throws RaftLogIOException {
+ AppendEntriesRequestProto request = super.newAppendEntriesRequest(call, heartbeat);
+ if (request != null && request.getEntriesCount() == 0 && !hasPendingDataRequests()) {
+  long last = getRaftLog().getNextIndex() - 1;
+  if (getFollower().getMatchIndex() < last && getRaftLog().getLastCommittedIndex() < last) {
+   getFollower().computeNextIndex(next -> Math.min(next, last));
+  }
+ }
+ return request;
+}
+
+/** A signal for one thread, which stays until that thread waits. */
     static final class KeptSignal extends AwaitForSignal {
         private final BlockingQueue<Boolean> given = new ArrayBlockingQueue<>(1);
 

@@ -1,5 +1,6 @@
 package io.murmur.ledger.raft;
 
+import java.time.Duration;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.link.PeerReply;
@@ -62,7 +63,10 @@ public final class ShardReplica {
         return proposer.offer(parcel);
     }
 
-    /** Reads what this replica has applied, which may be stale. The shard waits meanwhile. */
+    /** Returns for how long an entry that was proposed here has not been applied. */
+public Duration waited() { return proposer.waited(); }
+
+/** Reads what this replica has applied, which may be stale. The shard waits meanwhile. */
     public <T> T read(Function<ShardState, T> reader) {
         return machine.read(reader);
     }

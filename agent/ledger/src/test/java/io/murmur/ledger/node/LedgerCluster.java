@@ -1,5 +1,6 @@
 package io.murmur.ledger.node;
 
+import io.murmur.ledger.api.LedgerStep;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -42,7 +43,8 @@ public final class LedgerCluster implements AutoCloseable {
 
     final Queue<LedgerEvent> events = new ConcurrentLinkedQueue<>();
     final Map<String, List<Bytes>> secrets = new ConcurrentHashMap<>();
-    LedgerSettings.Pacing pacing =
+    final Map<String, Integer> advertisedPorts = new ConcurrentHashMap<>();
+LedgerSettings.Pacing pacing =
             new LedgerSettings.Pacing(Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
     boolean durable = true;
 
@@ -83,7 +85,14 @@ public final class LedgerCluster implements AutoCloseable {
                 .reason();
     }
 
-    int port(String name) {
+    /** Adds to the counter {@code n}, one request after the other. */
+    static void count(Ledger ledger, int times) {
+        for (int i = 0; i < times; i++) {
+            ledger.transact(List.of(new LedgerStep.Add("n", 1))).join();
+        }
+    }
+
+int port(String name) {
         return ports.computeIfAbsent(name, _ -> freePort());
     }
 
@@ -91,7 +100,7 @@ public final class LedgerCluster implements AutoCloseable {
         for (String name : names) {
             var bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), port(name));
             var settings = new LedgerSettings(
-                    name, "", bind, "127.0.0.1:" + port(name), folder.resolve(name), durable, layout, pacing);
+                    name, "", bind, "127.0.0.1:" + advertisedPorts.getOrDefault(name, port(name)), folder.resolve(name), durable, layout, pacing);
             running.put(name, LedgerNode.start(settings, new Gossip(name), List.of(new ExchangeMachine())));
         }
     }

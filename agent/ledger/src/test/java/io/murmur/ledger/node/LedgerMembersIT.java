@@ -1,5 +1,6 @@
 package io.murmur.ledger.node;
 
+import static io.murmur.ledger.node.LedgerCluster.count;
 import static io.murmur.ledger.node.LedgerCluster.failure;
 import static io.murmur.ledger.node.LedgerCluster.text;
 import static java.util.Objects.requireNonNull;
@@ -95,25 +96,6 @@ class LedgerMembersIT {
                     () -> !cluster.seen(LedgerEvent.SnapshotInstalled.class).isEmpty());
             cluster.stop("a");
             assertEquals(text("20"), cluster.at("d").get("n").join().value());
-        }
-    }
-
-    @Test
-    void theLedgerGoesOnUnderANewKeyAndAnAgentWithTheRemovedOneIsShutOut(@TempDir Path folder) throws IOException {
-        try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
-            // c accepts the new key from the start and never reconnects, so only the others can shut it out.
-            List.of("a", "b", "c").forEach(name -> cluster.secrets.put(name, List.of(text("old"), text("new"))));
-            cluster.start("a", "b", "c");
-            List.of("a", "b", "c").forEach(name -> count(cluster.at(name), 1));
-            List.of("a", "b").forEach(name -> cluster.secrets.put(name, List.of(text("new"))));
-            cluster.await("c gets no entries", () -> cluster.reports("c", "no leader"));
-            List.of("a", "b").forEach(name -> count(cluster.at(name), 1));
-            assertEquals(
-                    LedgerException.Reason.UNAVAILABLE,
-                    failure(cluster.at("c").within(Duration.ofSeconds(1)).get("n")));
-            cluster.secrets.put("c", List.of(text("new")));
-            cluster.stop("a");
-            assertEquals(text("5"), cluster.at("c").get("n").join().value());
         }
     }
 
@@ -227,12 +209,6 @@ class LedgerMembersIT {
         return cluster.status(name).shards().stream()
                 .filter(shard -> shard.part() != LedgerStatus.Part.NONE)
                 .count();
-    }
-
-    private static void count(Ledger ledger, int times) {
-        for (int i = 0; i < times; i++) {
-            ledger.transact(List.of(new LedgerStep.Add("n", 1))).join();
-        }
     }
 
     private static void assertRefused(LedgerCluster cluster, String words) {

@@ -115,7 +115,14 @@ final class ChaosHost implements AutoCloseable {
                 + " add rule ip cut heard ip saddr " + address(other.name) + " drop");
     }
 
-    void hearAll() throws IOException {
+    /** Breaks the host's TCP connections at random moments, until the result is closed. */
+AutoCloseable resetConnections() throws IOException {
+ ip("netns exec " + namespace + " nft add table ip broken ; add chain ip broken heard { type filter hook input priority 0 ; } ;"
+  + " add rule ip broken heard ip protocol tcp numgen random mod 20 == 0 reject with tcp reset");
+ return this::hearAll;
+}
+
+void hearAll() throws IOException {
         ip("netns exec " + namespace + " nft flush ruleset");
     }
 

@@ -57,7 +57,7 @@ class LedgerChaosIT {
         CRASH,
         PAUSE,
         CUT,
-        FULL_DISK,
+        RESET, FULL_DISK,
         CLOCK_STEP
     }
 
@@ -65,7 +65,7 @@ class LedgerChaosIT {
     void build() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "skipped: namespaces need root");
         assumeTrue(Files.exists(FAKETIME), "skipped: there is no " + FAKETIME + "; -Dfaketime names libfaketime");
-        List.of("ip", "nft", "go").forEach(Program::onThePath);
+        List.of("ip", "nft",  "go").forEach(Program::onThePath);
         ChaosHost.ip("netns add " + ChaosHost.HUB);
         parts.push(() -> ChaosHost.ip("netns delete " + ChaosHost.HUB));
         ChaosHost.ip("-n " + ChaosHost.HUB + " link add name hub up type bridge");
@@ -172,7 +172,8 @@ class LedgerChaosIT {
                 yield () -> victim.signal("CONT");
             }
             case CUT -> cut(victim);
-            case FULL_DISK -> {
+            case RESET -> victim.resetConnections();
+case FULL_DISK -> {
                 victim.fillDisk();
                 yield victim::freeDisk;
             }

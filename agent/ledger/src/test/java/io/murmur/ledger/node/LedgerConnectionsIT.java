@@ -1,0 +1,56 @@
+package io.murmur.ledger.node;
+
+import java.util.Map;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import java.nio.file.Path;
+import io.murmur.ledger.api.LedgerException;
+import org.junit.jupiter.api.io.TempDir;
+import io.murmur.ledger.api.LedgerSettings;
+import org.junit.jupiter.api.Timeout;
+import java.io.IOException;
+import java.time.Duration;
+import static io.murmur.ledger.node.LedgerCluster.count;
+import static io.murmur.ledger.node.LedgerCluster.failure;
+import static io.murmur.ledger.node.LedgerCluster.text;
+
+/** Connections between agents that break, or lose their key. */
+@Timeout(180)
+class LedgerConnectionsIT {
+@Test void anEntryCommitsThoughItsAcknowledgementIsLostWithTheConnection(@TempDir Path folder) throws IOException {
+ try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b"); CuttingRelay toA = new CuttingRelay(cluster.port("a")); CuttingRelay toB = new CuttingRelay(cluster.port("b"))) {
+  // An election would hide the fault.
+  cluster.pacing = new LedgerSettings.Pacing(Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
+  cluster.advertisedPorts.putAll(Map.of("a", toA.port(), "b", toB.port()));
+  cluster.start("a", "b");
+  for (int cuts = 0; cuts < 3; cuts++) {
+   count(cluster.at("a"), 1);
+   boolean aLeads = cluster.status("a").shards().getFirst().leader().equals("a");
+   (aLeads ? toB : toA).cutAtNextAnswer();
+   count(cluster.at(aLeads ? "a" : "b"), 1);
+  }
+  assertEquals(text("6"), cluster.at("b").get("n").join().value());
+ }
+}
+
+    @Test
+    void theLedgerGoesOnUnderANewKeyAndAnAgentWithTheRemovedOneIsShutOut(@TempDir Path folder) throws IOException {
+        try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
+            // c accepts the new key from the start and never reconnects, so only the others can shut it out.
+            List.of("a", "b", "c").forEach(name -> cluster.secrets.put(name, List.of(text("old"), text("new"))));
+            cluster.start("a", "b", "c");
+            List.of("a", "b", "c").forEach(name -> count(cluster.at(name), 1));
+            List.of("a", "b").forEach(name -> cluster.secrets.put(name, List.of(text("new"))));
+            cluster.await("c gets no entries", () -> cluster.reports("c", "no leader"));
+            List.of("a", "b").forEach(name -> count(cluster.at(name), 1));
+            assertEquals(
+                    LedgerException.Reason.UNAVAILABLE,
+                    failure(cluster.at("c").within(Duration.ofSeconds(1)).get("n")));
+            cluster.secrets.put("c", List.of(text("new")));
+            cluster.stop("a");
+            assertEquals(text("5"), cluster.at("c").get("n").join().value());
+        }
+    }
+
+}
