@@ -1041,6 +1041,7 @@ paths:
       summary: "Proves what is under a key of the ledger, or that nothing is."
       parameters:
         - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/version"
         - $ref: "#/components/parameters/deadline"
       security:
         - token:
@@ -1055,6 +1056,9 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`no-ledger`: This agent has no ledger."
+        "410":
+          $ref: "#/components/responses/Problem"
+          description: "`compacted`: These changes are no longer kept."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`contended`: The ledger is busy."
@@ -2334,6 +2338,12 @@ components:
           - state
           - swarm
         default: state
+    version:
+      name: version
+      in: query
+      description: "The version of a write to prove, even if the key has changed since."
+      schema:
+        type: string
     voter:
       name: voter
       in: path
@@ -3087,9 +3097,13 @@ components:
           type: integer
           format: int64
           description: how many changes the shard had had
+        write:
+          type: integer
+          format: int64
+          description: "the version of a past write, if the root covers only that; absent if it covers all keys of the shard"
         shardRoot:
           type: string
-          description: the Merkle root over the shard's keys
+          description: the Merkle root
         path:
           type: string
           description: "from the key to that root, in Base64"

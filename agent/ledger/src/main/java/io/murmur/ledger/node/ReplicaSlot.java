@@ -102,13 +102,22 @@ final class ReplicaSlot {
     }
 
     private void reportStandstill(boolean joining) {
-boolean late = joining && System.nanoTime() - triedNanos > JOIN_NANOS;
-boolean stalled = replica().filter(running -> running.waited().compareTo(node.electionTimeouts(10)) > 0).isPresent();
-node.troubles().set("standstill", late || stalled, shard, LedgerTrouble.Cause.DEGRADED,
- late ? "the leader's state has not arrived within two minutes; log.level debug says why" : "an entry is not applied for long; a disk or a state machine may hang");
-}
+        boolean late = joining && System.nanoTime() - triedNanos > JOIN_NANOS;
+        boolean stalled = replica()
+                .filter(running -> running.waited().compareTo(node.electionTimeouts(10)) > 0)
+                .isPresent();
+        node.troubles()
+                .set(
+                        "standstill",
+                        late || stalled,
+                        shard,
+                        LedgerTrouble.Cause.DEGRADED,
+                        late
+                                ? "the leader's state has not arrived within two minutes; log.level debug says why"
+                                : "an entry is not applied for long; a disk or a state machine may hang");
+    }
 
-private void keepRunning(ShardSeat seat) throws IOException {
+    private void keepRunning(ShardSeat seat) throws IOException {
         ShardReplica running = replica;
         boolean rested = System.nanoTime() - triedNanos >= RESTART_NANOS;
         requireRoom(running == null ? START_BYTES : STOP_BYTES);

@@ -29,9 +29,17 @@ final class TroubleBoard {
         present.remove(source + shard);
     }
 
-    void set(boolean troubled, int shard, LedgerTrouble.Cause cause, String message) { set(cause.name(), troubled, shard, cause, message); }
+    void set(boolean troubled, int shard, LedgerTrouble.Cause cause, String message) {
+        set(cause.name(), troubled, shard, cause, message);
+    }
 
-void set(String source, boolean troubled, int shard, LedgerTrouble.Cause cause, String message) { if (troubled) { raise(source, shard, cause, message); } else { clear(source, shard); } }
+    void set(String source, boolean troubled, int shard, LedgerTrouble.Cause cause, String message) {
+        if (troubled) {
+            raise(source, shard, cause, message);
+        } else {
+            clear(source, shard);
+        }
+    }
 
     List<LedgerTrouble> all() {
         return List.copyOf(new TreeMap<>(present).values());

@@ -1,6 +1,5 @@
 package io.murmur.ledger.raft;
 
-import java.time.Duration;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.state.LogBatch;
@@ -8,6 +7,7 @@ import io.murmur.ledger.state.Parcel;
 import io.murmur.ledger.state.ShardAnswer;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -41,7 +41,8 @@ final class BatchProposer {
     private final AtomicLong calls = new AtomicLong();
     private final Deque<Offered> queue = new ArrayDeque<>();
     private int queuedBytes;
-    private boolean busy; private long takenNanos;
+    private boolean busy;
+    private long takenNanos;
 
     BatchProposer(RaftServer.Division division, ShardMachine machine, Consumer<LedgerEvent> events) {
         this.division = division;
@@ -60,16 +61,19 @@ final class BatchProposer {
             if (busy) {
                 return offered.reply;
             }
-            busy = true; takenNanos = System.nanoTime();
+            busy = true;
+            takenNanos = System.nanoTime();
         }
         proposeNext();
         return offered.reply;
     }
 
     /** Returns for how long the present entry has been under way. */
-synchronized Duration waited() { return Duration.ofNanos(busy ? System.nanoTime() - takenNanos : 0); }
+    synchronized Duration waited() {
+        return Duration.ofNanos(busy ? System.nanoTime() - takenNanos : 0);
+    }
 
-private synchronized List<Offered> take() {
+    private synchronized List<Offered> take() {
         List<Offered> taken = new ArrayList<>();
         int bytes = 0;
         while (!queue.isEmpty() && (taken.isEmpty() || bytes + queue.element().weight <= BATCH_BYTES)) {
@@ -77,7 +81,8 @@ private synchronized List<Offered> take() {
             taken.add(queue.remove());
         }
         queuedBytes -= bytes;
-        busy = !taken.isEmpty(); takenNanos = System.nanoTime();
+        busy = !taken.isEmpty();
+        takenNanos = System.nanoTime();
         return taken;
     }
 

@@ -1,16 +1,16 @@
 package io.murmur.ledger.raft;
 
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.jspecify.annotations.Nullable;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.AwaitForSignal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ratis's sender of entries to one follower, for a log with one entry under way.
@@ -39,18 +39,20 @@ final class PromptAppender extends GrpcLogAppender {
     }
 
     /** The answer to a heartbeat acknowledges no entry. So the last entry follows it again, if a commit waits in vain. */
-@Override public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat) throws RaftLogIOException {
- AppendEntriesRequestProto request = super.newAppendEntriesRequest(call, heartbeat);
- if (request != null && request.getEntriesCount() == 0 && !hasPendingDataRequests()) {
-  long last = getRaftLog().getNextIndex() - 1;
-  if (getFollower().getMatchIndex() < last && getRaftLog().getLastCommittedIndex() < last) {
-   getFollower().computeNextIndex(next -> Math.min(next, last));
-  }
- }
- return request;
-}
+    @Override
+    public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat)
+            throws RaftLogIOException {
+        AppendEntriesRequestProto request = super.newAppendEntriesRequest(call, heartbeat);
+        if (request != null && request.getEntriesCount() == 0 && !hasPendingDataRequests()) {
+            long last = getRaftLog().getNextIndex() - 1;
+            if (getFollower().getMatchIndex() < last && getRaftLog().getLastCommittedIndex() < last) {
+                getFollower().computeNextIndex(next -> Math.min(next, last));
+            }
+        }
+        return request;
+    }
 
-/** A signal for one thread, which stays until that thread waits. */
+    /** A signal for one thread, which stays until that thread waits. */
     static final class KeptSignal extends AwaitForSignal {
         private final BlockingQueue<Boolean> given = new ArrayBlockingQueue<>(1);
 

@@ -51,7 +51,7 @@ final class RaftTuning {
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, !durable);
         // Each commit would otherwise be followed by an entry that records it, with a sync of its own.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        
+
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("4MB"));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.ONE_MB);
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);

@@ -1,6 +1,5 @@
 package io.murmur.ledger.raft;
 
-import java.time.Duration;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.link.PeerReply;
@@ -11,6 +10,7 @@ import io.murmur.ledger.state.KeyTree;
 import io.murmur.ledger.state.Parcel;
 import io.murmur.ledger.state.ShardState;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -64,9 +64,11 @@ public final class ShardReplica {
     }
 
     /** Returns for how long an entry that was proposed here has not been applied. */
-public Duration waited() { return proposer.waited(); }
+    public Duration waited() {
+        return proposer.waited();
+    }
 
-/** Reads what this replica has applied, which may be stale. The shard waits meanwhile. */
+    /** Reads what this replica has applied, which may be stale. The shard waits meanwhile. */
     public <T> T read(Function<ShardState, T> reader) {
         return machine.read(reader);
     }

@@ -1,6 +1,5 @@
 package io.murmur.ledger.node;
 
-import io.murmur.ledger.api.LedgerStep;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -12,6 +11,7 @@ import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.api.LedgerSwarm;
 import io.murmur.ledger.exchange.ExchangeMachine;
 import io.murmur.protocol.wire.Bytes;
@@ -44,7 +44,7 @@ public final class LedgerCluster implements AutoCloseable {
     final Queue<LedgerEvent> events = new ConcurrentLinkedQueue<>();
     final Map<String, List<Bytes>> secrets = new ConcurrentHashMap<>();
     final Map<String, Integer> advertisedPorts = new ConcurrentHashMap<>();
-LedgerSettings.Pacing pacing =
+    LedgerSettings.Pacing pacing =
             new LedgerSettings.Pacing(Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
     boolean durable = true;
 
@@ -92,7 +92,7 @@ LedgerSettings.Pacing pacing =
         }
     }
 
-int port(String name) {
+    int port(String name) {
         return ports.computeIfAbsent(name, _ -> freePort());
     }
 
@@ -100,7 +100,14 @@ int port(String name) {
         for (String name : names) {
             var bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), port(name));
             var settings = new LedgerSettings(
-                    name, "", bind, "127.0.0.1:" + advertisedPorts.getOrDefault(name, port(name)), folder.resolve(name), durable, layout, pacing);
+                    name,
+                    "",
+                    bind,
+                    "127.0.0.1:" + advertisedPorts.getOrDefault(name, port(name)),
+                    folder.resolve(name),
+                    durable,
+                    layout,
+                    pacing);
             running.put(name, LedgerNode.start(settings, new Gossip(name), List.of(new ExchangeMachine())));
         }
     }

@@ -1,38 +1,44 @@
 package io.murmur.ledger.node;
 
-import java.util.Map;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import io.murmur.ledger.api.LedgerException;
-import org.junit.jupiter.api.io.TempDir;
-import io.murmur.ledger.api.LedgerSettings;
-import org.junit.jupiter.api.Timeout;
-import java.io.IOException;
-import java.time.Duration;
 import static io.murmur.ledger.node.LedgerCluster.count;
 import static io.murmur.ledger.node.LedgerCluster.failure;
 import static io.murmur.ledger.node.LedgerCluster.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Connections between agents that break, or lose their key. */
 @Timeout(180)
 class LedgerConnectionsIT {
-@Test void anEntryCommitsThoughItsAcknowledgementIsLostWithTheConnection(@TempDir Path folder) throws IOException {
- try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b"); CuttingRelay toA = new CuttingRelay(cluster.port("a")); CuttingRelay toB = new CuttingRelay(cluster.port("b"))) {
-  // An election would hide the fault.
-  cluster.pacing = new LedgerSettings.Pacing(Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
-  cluster.advertisedPorts.putAll(Map.of("a", toA.port(), "b", toB.port()));
-  cluster.start("a", "b");
-  for (int cuts = 0; cuts < 3; cuts++) {
-   count(cluster.at("a"), 1);
-   boolean aLeads = cluster.status("a").shards().getFirst().leader().equals("a");
-   (aLeads ? toB : toA).cutAtNextAnswer();
-   count(cluster.at(aLeads ? "a" : "b"), 1);
-  }
-  assertEquals(text("6"), cluster.at("b").get("n").join().value());
- }
-}
+    @Test
+    void anEntryCommitsThoughItsAcknowledgementIsLostWithTheConnection(@TempDir Path folder) throws IOException {
+        try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b");
+                CuttingRelay toA = new CuttingRelay(cluster.port("a"));
+                CuttingRelay toB = new CuttingRelay(cluster.port("b"))) {
+            // An election would hide the fault.
+            cluster.pacing =
+                    new LedgerSettings.Pacing(Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
+            cluster.advertisedPorts.putAll(Map.of("a", toA.port(), "b", toB.port()));
+            cluster.start("a", "b");
+            for (int cuts = 0; cuts < 3; cuts++) {
+                count(cluster.at("a"), 1);
+                boolean aLeads =
+                        cluster.status("a").shards().getFirst().leader().equals("a");
+                (aLeads ? toB : toA).cutAtNextAnswer();
+                count(cluster.at(aLeads ? "a" : "b"), 1);
+            }
+            assertEquals(text("6"), cluster.at("b").get("n").join().value());
+        }
+    }
 
     @Test
     void theLedgerGoesOnUnderANewKeyAndAnAgentWithTheRemovedOneIsShutOut(@TempDir Path folder) throws IOException {
@@ -52,5 +58,4 @@ class LedgerConnectionsIT {
             assertEquals(text("5"), cluster.at("c").get("n").join().value());
         }
     }
-
 }

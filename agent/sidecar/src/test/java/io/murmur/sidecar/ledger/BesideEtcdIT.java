@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("campaign")
 class BesideEtcdIT {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo");
-    private static final int WARM_SECONDS = Integer.getInteger("ledger.warm", 90);
+    private static final int WARM_SECONDS = Integer.getInteger("ledger.warm", 240);
     private static final int ROUNDS = Integer.getInteger("ledger.rounds", 3);
     private static final int SECONDS = 3;
 
@@ -69,7 +69,10 @@ class BesideEtcdIT {
                                         .code()
                                 == 0);
         programs.getLast().awaitAnswer(URI.create("http://" + members.getLast() + "/health"));
-        load(clients, "murmur", 8, WARM_SECONDS);
+        // The compilers of three agents need minutes of two cores. These lines show what an agent does until then.
+        for (int count : List.of(64, 8, 512, 8, 1, 64)) {
+            load(clients, "murmur", count, Math.max(1, WARM_SECONDS / 6));
+        }
         load(clients, "etcd-json", 8, 1);
         for (int round = 0; round < ROUNDS; round++) {
             for (int count : List.of(1, 64, 512)) {

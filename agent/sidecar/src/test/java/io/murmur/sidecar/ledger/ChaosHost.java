@@ -116,13 +116,14 @@ final class ChaosHost implements AutoCloseable {
     }
 
     /** Breaks the host's TCP connections at random moments, until the result is closed. */
-AutoCloseable resetConnections() throws IOException {
- ip("netns exec " + namespace + " nft add table ip broken ; add chain ip broken heard { type filter hook input priority 0 ; } ;"
-  + " add rule ip broken heard ip protocol tcp numgen random mod 20 == 0 reject with tcp reset");
- return this::hearAll;
-}
+    AutoCloseable resetConnections() throws IOException {
+        ip("netns exec " + namespace
+                + " nft add table ip broken ; add chain ip broken heard { type filter hook input priority 0 ; } ;"
+                + " add rule ip broken heard ip protocol tcp numgen random mod 20 == 0 reject with tcp reset");
+        return this::hearAll;
+    }
 
-void hearAll() throws IOException {
+    void hearAll() throws IOException {
         ip("netns exec " + namespace + " nft flush ruleset");
     }
 

@@ -43,7 +43,9 @@ class LedgerChaosIT {
     private static final int HISTORIES = Integer.getInteger("ledger.histories", 100);
     private static final Path FAKETIME =
             Path.of(System.getProperty("faketime", "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"));
-    private static final List<Harm> HARMS = List.of(Harm.values());
+    private static final List<Harm> HARMS = Stream.of(Harm.values())
+            .filter(harm -> harm.name().matches(System.getProperty("ledger.harms", ".*")))
+            .toList();
 
     private final Random dice = new Random(Long.getLong("ledger.seed", 1));
     private final List<ChaosHost> hosts = new ArrayList<>();
@@ -57,7 +59,8 @@ class LedgerChaosIT {
         CRASH,
         PAUSE,
         CUT,
-        RESET, FULL_DISK,
+        RESET,
+        FULL_DISK,
         CLOCK_STEP
     }
 
@@ -65,7 +68,7 @@ class LedgerChaosIT {
     void build() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "skipped: namespaces need root");
         assumeTrue(Files.exists(FAKETIME), "skipped: there is no " + FAKETIME + "; -Dfaketime names libfaketime");
-        List.of("ip", "nft",  "go").forEach(Program::onThePath);
+        List.of("ip", "nft", "go").forEach(Program::onThePath);
         ChaosHost.ip("netns add " + ChaosHost.HUB);
         parts.push(() -> ChaosHost.ip("netns delete " + ChaosHost.HUB));
         ChaosHost.ip("-n " + ChaosHost.HUB + " link add name hub up type bridge");
@@ -173,7 +176,7 @@ class LedgerChaosIT {
             }
             case CUT -> cut(victim);
             case RESET -> victim.resetConnections();
-case FULL_DISK -> {
+            case FULL_DISK -> {
                 victim.fillDisk();
                 yield victim::freeDisk;
             }
