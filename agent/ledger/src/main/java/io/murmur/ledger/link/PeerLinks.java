@@ -37,13 +37,30 @@ public final class PeerLinks implements AutoCloseable {
 
     public static final String SERVICE = "murmur.Ledger";
     private static final long RECONNECT_NANOS = 250_000_000;
+    private static final long HANDSHAKE_NANOS = 5_000_000_000L;
     private static final MethodDescriptor<PeerRequest, PeerReply> ASK = MethodDescriptor.newBuilder(
                     new Marshalling<>(PeerRequest.FORMAT), new Marshalling<>(PeerReply.FORMAT))
             .setType(MethodDescriptor.MethodType.UNARY)
             .setFullMethodName(SERVICE + "/Ask")
             .build();
 
-    private record Connection(ManagedChannel channel, AtomicLong triedNanos, AtomicBoolean used) {}
+    private record Connection(
+            ManagedChannel channel, AtomicLong triedNanos, AtomicLong begunNanos, AtomicBoolean used) {
+        /** Left alone, gRPC waits up to two minutes between attempts, and for ever in a handshake that has fallen silent. */
+        void hurry() {
+            long now = System.nanoTime();
+            ConnectivityState state = channel.getState(false);
+            if (state == ConnectivityState.READY || state == ConnectivityState.IDLE) {
+                begunNanos.set(now);
+            } else if (now - begunNanos.get() > HANDSHAKE_NANOS) {
+                begunNanos.set(now);
+                channel.enterIdle();
+            } else if (state == ConnectivityState.TRANSIENT_FAILURE && now - triedNanos.get() > RECONNECT_NANOS) {
+                triedNanos.set(now);
+                channel.resetConnectBackoff();
+            }
+        }
+    }
 
     private final Map<String, Connection> connections = new HashMap<>();
     private final @Nullable SslContext tls;
@@ -128,12 +145,7 @@ public final class PeerLinks implements AutoCloseable {
             connection = connections.computeIfAbsent(address, this::connect);
             connection.used.set(true);
         }
-        // Left alone, gRPC waits up to two minutes between attempts.
-        if (connection.channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE
-                && System.nanoTime() - connection.triedNanos.get() > RECONNECT_NANOS) {
-            connection.triedNanos.set(System.nanoTime());
-            connection.channel.resetConnectBackoff();
-        }
+        connection.hurry();
         return connection.channel;
     }
 
@@ -147,7 +159,8 @@ public final class PeerLinks implements AutoCloseable {
                 .flowControlWindow(4 << 20)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX);
         ManagedChannel channel = (tls == null ? builder.usePlaintext() : builder.sslContext(tls)).build();
-        return new Connection(channel, new AtomicLong(System.nanoTime()), new AtomicBoolean());
+        return new Connection(
+                channel, new AtomicLong(System.nanoTime()), new AtomicLong(System.nanoTime()), new AtomicBoolean());
     }
 
     /** Closes the connections that were not used since the last sweep. */
