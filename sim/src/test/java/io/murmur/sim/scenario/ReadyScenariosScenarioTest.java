@@ -19,8 +19,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The scenarios that ship, each with its own seed. The campaign has more seeds, also those that once failed. */
 class ReadyScenariosScenarioTest {
+    /** These take a third of the time of all, so only the campaign plays them. */
+    private static final List<String> LONG = List.of("tree-labelled-regions", "tree-distant-regions", "tree-halves");
+
     static List<String> ready() {
-        return ScenarioReader.READY;
+        return ScenarioReader.READY.stream()
+                .filter(name -> !LONG.contains(name))
+                .toList();
     }
 
     @ParameterizedTest

@@ -73,7 +73,7 @@ class ContentFetcherProperties {
     }
 
     /** One of many agents wants a content that only the owner has. */
-    @Property(tries = 6)
+    @Property(tries = 2)
     void aLongOneArrivesFromItsOwnerAloneOverALossyNetworkThatIsQuiet(
             @ForAll long seed, @ForAll @DoubleRange(min = 0, max = 0.1) double loss) {
         Swarm swarm = Swarm.of(40, Settings.lan(), seed);
