@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.ServiceSpec;
+import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.sidecar.run.Eventually;
 import io.murmur.sidecar.run.Program;
 import io.murmur.sidecar.run.Sidecar;
@@ -26,6 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -199,6 +202,42 @@ class DnsServerIT {
         Head whole = askByConnection("many.service.murmur", A);
         assertEquals(MANY, whole.answers());
         assertTrue(!whole.truncated());
+    }
+
+    @Test
+    void anAskerThatDoesNotReadIsServedOnlyAsFarAsItsSocketTakes() throws Exception {
+        int questions = 20_000;
+        byte[] question = question("many.service.murmur", A);
+        ByteBuffer all = ByteBuffer.allocate(questions * (2 + question.length));
+        while (all.hasRemaining()) {
+            all.putShort((short) question.length).put(question);
+        }
+        long before = found();
+        try (Socket socket = new Socket();
+                ExecutorService sender = Executors.newSingleThreadExecutor()) {
+            socket.setReceiveBufferSize(64 << 10);
+            socket.connect(server);
+            var _ = sender.submit(() -> {
+                socket.getOutputStream().write(all.array());
+                return all;
+            });
+            // One thread serves both sockets, so each of these gives the connection a turn.
+            for (int turn = 0; turn < 200; turn++) {
+                assertEquals(REFUSED, ask("localhost", A).code());
+            }
+            long unread = found() - before;
+
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            for (int i = 0; i < questions; i++) {
+                byte[] answer = in.readNBytes(in.readUnsignedShort());
+                assertEquals(MANY, head(answer, answer.length).answers());
+            }
+            assertTrue(unread < questions, "all answers waited in the agent's memory");
+        }
+    }
+
+    private static long found() {
+        return Objects.requireNonNull(sidecar.dns()).answers().getOrDefault(DnsOutcome.FOUND, 0L);
     }
 
     @Test
