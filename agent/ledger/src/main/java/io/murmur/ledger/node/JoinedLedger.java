@@ -9,7 +9,6 @@ import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardReplica;
 import io.murmur.ledger.request.ShardLanes;
-import io.murmur.ledger.state.ShardState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -93,7 +92,7 @@ final class JoinedLedger {
     private void weighReplicas() {
         long needed = slots.stream()
                 .flatMap(slot -> slot.replica().stream())
-                .mapToLong(replica -> replica.read(ShardState::heapBytes))
+                .mapToLong(replica -> replica.sizes().heapBytes())
                 .sum();
         long heap = Runtime.getRuntime().maxMemory();
         node.troubles()

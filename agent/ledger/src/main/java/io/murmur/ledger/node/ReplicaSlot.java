@@ -9,7 +9,6 @@ import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardGroup;
 import io.murmur.ledger.raft.ShardReplica;
 import io.murmur.ledger.raft.ShardSeat;
-import io.murmur.ledger.state.ShardState;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +94,7 @@ final class ReplicaSlot {
                         "no leader is elected; that needs a majority of its members");
         node.troubles()
                 .set(
-                        running != null && running.read(ShardState::bytes) > charter.shardBytesMax() / 10 * 9,
+                        running != null && running.sizes().bytes() > charter.shardBytesMax() / 10 * 9,
                         shard,
                         LedgerTrouble.Cause.NEARLY_FULL,
                         "it holds more than nine tenths of what it may");
@@ -104,7 +103,7 @@ final class ReplicaSlot {
     private void reportStandstill(boolean joining) {
         boolean late = joining && System.nanoTime() - triedNanos > JOIN_NANOS;
         boolean stalled = replica()
-                .filter(running -> running.waited().compareTo(node.electionTimeouts(10)) > 0)
+                .filter(running -> running.isStalled(node.electionTimeouts(10)))
                 .isPresent();
         node.troubles()
                 .set(

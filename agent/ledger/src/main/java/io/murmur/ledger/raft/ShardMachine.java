@@ -4,11 +4,13 @@ import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.state.LogBatch;
 import io.murmur.ledger.state.ShardAnswer;
+import io.murmur.ledger.state.ShardSizes;
 import io.murmur.ledger.state.ShardState;
 import io.murmur.ledger.state.SnapshotPiece;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +59,10 @@ final class ShardMachine extends BaseStateMachine {
     private long logBytes;
 
     /** Stays true if a batch throws. The state then matches no index, and must not become a snapshot. */
-    private boolean midBatch;
+    private volatile boolean midBatch;
+
+    private volatile long batchNanos;
+    private volatile ShardSizes sizes;
 
     ShardMachine(
             ShardSeat seat,
@@ -69,6 +74,7 @@ final class ShardMachine extends BaseStateMachine {
         this.events = events;
         this.snapshots = new ShardSnapshots(folder);
         this.state = restore.apply(List.of());
+        this.sizes = state.sizes();
     }
 
     @Override
@@ -108,9 +114,11 @@ final class ShardMachine extends BaseStateMachine {
 
     private synchronized List<List<ShardAnswer>> advance(LogBatch batch, LogEntryProto entry, int bytes) {
         long position = state.position();
+        batchNanos = System.nanoTime();
         midBatch = true;
         List<List<ShardAnswer>> answers = state.apply(batch, entry.getTerm());
         midBatch = false;
+        sizes = state.sizes();
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         logBytes += bytes;
         if (state.position() != position) {
@@ -125,6 +133,15 @@ final class ShardMachine extends BaseStateMachine {
         awaited.put(batch, outcome);
         var _ = outcome.whenComplete((_, _) -> awaited.remove(batch, outcome));
         return outcome;
+    }
+
+    ShardSizes sizes() {
+        return sizes;
+    }
+
+    /** Returns for how long the present batch has been running. */
+    Duration running() {
+        return Duration.ofNanos(midBatch ? System.nanoTime() - batchNanos : 0);
     }
 
     synchronized <T> T read(Function<ShardState, T> reader) {
@@ -190,6 +207,7 @@ final class ShardMachine extends BaseStateMachine {
         SnapshotInfo snapshot = snapshots.getLatestSnapshot();
         synchronized (this) {
             state = loaded;
+            sizes = loaded.sizes();
             logBytes = 0;
             if (snapshot != null) {
                 setLastAppliedTermIndex(snapshot.getTermIndex());

@@ -8,6 +8,7 @@ import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.state.ChangeFeed;
 import io.murmur.ledger.state.KeyTree;
 import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.ShardSizes;
 import io.murmur.ledger.state.ShardState;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,9 +64,14 @@ public final class ShardReplica {
         return proposer.offer(parcel);
     }
 
-    /** Returns for how long an entry that was proposed here has not been applied. */
-    public Duration waited() {
-        return proposer.waited();
+    /** Returns whether an entry has waited to be applied for longer than this. */
+    public boolean isStalled(Duration limit) {
+        return proposer.waited().compareTo(limit) > 0 || machine.running().compareTo(limit) > 0;
+    }
+
+    /** Returns the sizes after the last batch. It never waits, so health and metrics outlive a state machine that hangs. */
+    public ShardSizes sizes() {
+        return machine.sizes();
     }
 
     /** Reads what this replica has applied, which may be stale. The shard waits meanwhile. */
@@ -157,19 +163,19 @@ public final class ShardReplica {
         List<String> members = group.members().stream().map(LedgerPeer::name).toList();
         long applied = Math.max(0, machine.getLastAppliedTermIndex().getIndex());
         long committed = Math.max(applied, group.commitIndex());
-        long term = group.term();
-        return read(state -> new LedgerStatus.OfShard(
+        ShardSizes sizes = sizes();
+        return new LedgerStatus.OfShard(
                 shard(),
                 part,
                 leader,
                 members,
-                term,
+                group.term(),
                 committed,
                 applied,
-                state.keys(),
-                state.bytes(),
+                sizes.keys(),
+                sizes.bytes(),
                 machine.getStateMachineStorage().bytes(),
-                state.sessions().size(),
-                state.transactions().size()));
+                sizes.sessions(),
+                sizes.transactions());
     }
 }

@@ -68,6 +68,10 @@ final class SessionTable {
         byEnd.add(timed);
     }
 
+    int size() {
+        return byId.size();
+    }
+
     List<Timed> all() {
         return List.copyOf(byId.values());
     }

@@ -217,9 +217,10 @@ public final class ShardState {
         return rows.size();
     }
 
-    /** Estimates what a replica needs: its rows also for a snapshot and the trie, and its latest changes also as cached log. */
-    public long heapBytes() {
-        return 4 * rows.bytes() + 2 * feed.bytes();
+    public ShardSizes sizes() {
+        // The rows are also needed for a snapshot and the trie, and the latest changes also as cached log.
+        long heapBytes = 4 * rows.bytes() + 2 * feed.bytes();
+        return new ShardSizes(keys(), bytes(), heapBytes, sessions.size(), transactions.size());
     }
 
     public long bytes() {

@@ -73,6 +73,10 @@ final class TransactionTable {
         return open.size() >= OPEN_MAX;
     }
 
+    int size() {
+        return open.size();
+    }
+
     List<OpenTransaction> all() {
         return List.copyOf(open.values());
     }

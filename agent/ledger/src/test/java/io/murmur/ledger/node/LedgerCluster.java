@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerStep;
@@ -47,6 +48,7 @@ public final class LedgerCluster implements AutoCloseable {
     LedgerSettings.Pacing pacing =
             new LedgerSettings.Pacing(Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofMinutes(5), 50);
     boolean durable = true;
+    LedgerMachine machine = new ExchangeMachine();
 
     private final Path folder;
     private final LedgerSettings.Layout layout;
@@ -108,7 +110,7 @@ public final class LedgerCluster implements AutoCloseable {
                     durable,
                     layout,
                     pacing);
-            running.put(name, LedgerNode.start(settings, new Gossip(name), List.of(new ExchangeMachine())));
+            running.put(name, LedgerNode.start(settings, new Gossip(name), List.of(machine)));
         }
     }
 

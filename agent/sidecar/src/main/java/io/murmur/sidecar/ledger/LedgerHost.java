@@ -24,6 +24,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 /** An agent's part in the ledger, connected to its gossip, health, log and telemetry. */
 public final class LedgerHost implements AutoCloseable {
     private static final Logger LOG = System.getLogger(LedgerHost.class.getName());
+
+    /** Ratis waits for a state machine or a disk that hangs, and the rest of the agent must still be saved. */
+    private static final Duration CLOSE_WAIT = Duration.ofSeconds(20);
 
     private final Node node;
     private final LedgerGossip gossip;
@@ -155,6 +160,15 @@ public final class LedgerHost implements AutoCloseable {
         if (gauges != null) {
             gauges.close();
         }
-        member.close();
+        boolean stopped = CompletableFuture.runAsync(
+                        member::close, Thread.ofPlatform().daemon()::start)
+                .thenApply(_ -> true)
+                .completeOnTimeout(false, CLOSE_WAIT.toSeconds(), TimeUnit.SECONDS)
+                .join();
+        if (!stopped) {
+            LOG.log(
+                    Logger.Level.ERROR,
+                    "the agent ends without waiting for its ledger; a disk or a state machine may hang");
+        }
     }
 }
