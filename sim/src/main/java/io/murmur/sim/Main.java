@@ -9,6 +9,7 @@ public final class Main {
 
     /** Runs the command and exits with its code. */
     public static void main(String[] args) {
+        new HeapWatch(System.err::println).start();
         System.exit(command().execute(args));
     }
 
