@@ -25,7 +25,6 @@
       <artifactId>opentelemetry-api</artifactId>
     </dependency>
 
-    <!-- What writes the sources, before they are compiled: it stays out of what is shipped. -->
     <dependency>
       <groupId>io.murmur</groupId>
       <artifactId>murmur-schema-tools</artifactId>
@@ -50,47 +49,18 @@
 
   <build>
     <plugins>
-      <!-- docs/decisions/0012-generated-telemetry.md -->
+      <!-- `murmur schema docs` writes these sources: docs/decisions/0012-generated-telemetry.md -->
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <execution>
-            <id>generate</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
+            <id>default-compile</id>
             <configuration>
-              <executable>java</executable>
-              <classpathScope>test</classpathScope>
-              <workingDirectory>${project.basedir}</workingDirectory>
-              <arguments>
-                <argument>--class-path</argument>
-                <classpath/>
-                <argument>io.murmur.schema.render.Generate</argument>
-                <argument>../registry</argument>
-                <argument>../templates/registry/java</argument>
-                <argument>${project.build.directory}/generated-sources/registry/io/murmur/schema</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>generated</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>${project.build.directory}/generated-sources/registry</source>
-              </sources>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/main/java</root>
+                <root>${project.basedir}/generated</root>
+              </compileSourceRoots>
             </configuration>
           </execution>
         </executions>

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** {@code murmur schema docs}: writes the documents that are made from the registry. */
 @Command(
         name = "docs",
-        description = "Writes the reference, the dashboards and the rules anew, and names those that changed.")
+        description = "Generates the reference, dashboards, rules and Java constants, and names the changed files.")
 final class DocsCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

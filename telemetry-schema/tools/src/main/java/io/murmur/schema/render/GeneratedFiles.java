@@ -6,10 +6,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The files of a checkout that are made from the registry: the reference, the dashboards, and the rules. */
+/** The files of a checkout that are made from the registry: the reference, the dashboards, the rules and the Java. */
 public final class GeneratedFiles {
     private static final Path TEMPLATES = Path.of("telemetry-schema/templates/registry");
     private static final List<String> TARGETS = List.of("docs", "rules", "dashboards");
+    private static final String JAVA_FOLDER = "telemetry-schema/signals/generated/io/murmur/schema/";
 
     private GeneratedFiles() {}
 
@@ -22,9 +23,15 @@ public final class GeneratedFiles {
     public static List<Rendered> render(Path root, JsonNode document) throws IOException {
         List<Rendered> documents = new ArrayList<>();
         for (String target : TARGETS) {
-            Path folder = root.resolve(TEMPLATES).resolve(target);
-            documents.addAll(new Renderer(TemplateFolder.read(folder)).render(document));
+            documents.addAll(render(root, target, document));
+        }
+        for (Rendered source : render(root, "java", document)) {
+            documents.add(new Rendered(JAVA_FOLDER + source.name(), source.text()));
         }
         return documents;
+    }
+
+    private static List<Rendered> render(Path root, String target, JsonNode document) throws IOException {
+        return new Renderer(TemplateFolder.read(root.resolve(TEMPLATES).resolve(target))).render(document);
     }
 }

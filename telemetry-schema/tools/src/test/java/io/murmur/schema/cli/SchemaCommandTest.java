@@ -79,7 +79,7 @@ class SchemaCommandTest {
 
     @Test
     void documentsAreWrittenOnceAndThenCurrent() throws IOException {
-        for (String target : List.of("docs", "rules", "dashboards")) {
+        for (String target : List.of("docs", "rules", "dashboards", "java")) {
             copy(
                     Path.of("../templates/registry", target),
                     Files.createDirectories(folder.resolve("telemetry-schema/templates/registry/" + target)));

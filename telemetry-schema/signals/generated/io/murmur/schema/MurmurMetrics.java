@@ -1,0 +1,1851 @@
+package io.murmur.schema;
+
+import io.opentelemetry.api.metrics.DoubleCounterBuilder;
+import io.opentelemetry.api.metrics.DoubleGaugeBuilder;
+import io.opentelemetry.api.metrics.DoubleHistogramBuilder;
+import io.opentelemetry.api.metrics.DoubleUpDownCounterBuilder;
+import io.opentelemetry.api.metrics.LongCounterBuilder;
+import io.opentelemetry.api.metrics.LongGaugeBuilder;
+import io.opentelemetry.api.metrics.LongHistogramBuilder;
+import io.opentelemetry.api.metrics.LongUpDownCounterBuilder;
+import io.opentelemetry.api.metrics.Meter;
+import java.util.List;
+import java.util.Map;
+
+/** All metrics, and builders of their instruments. Generated from the registry: change that. */
+public final class MurmurMetrics {
+    /** Duration of HTTP server requests. */
+    public static final Signal.Metric HTTP_SERVER_REQUEST_DURATION = new Signal.Metric(
+            "http.server.request.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of HTTP server requests.",
+            Stability.STABLE,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HTTP_REQUEST_METHOD, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.HTTP_RESPONSE_STATUS_CODE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HTTP_ROUTE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.NETWORK_PROTOCOL_NAME, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.NETWORK_PROTOCOL_VERSION, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_ADDRESS, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.SERVER_PORT, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.URL_SCHEME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.USER_AGENT_SYNTHETIC_TYPE, Requirement.OPT_IN)));
+
+    /** Number of classes currently loaded. */
+    public static final Signal.Metric JVM_CLASS_COUNT = new Signal.Metric(
+            "jvm.class.count",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{class}",
+            "Number of classes currently loaded.",
+            Stability.STABLE,
+            List.of(),
+            List.of());
+
+    /** Number of classes loaded since JVM start. */
+    public static final Signal.Metric JVM_CLASS_LOADED = new Signal.Metric(
+            "jvm.class.loaded",
+            Instrument.COUNTER,
+            false,
+            "{class}",
+            "Number of classes loaded since JVM start.",
+            Stability.STABLE,
+            List.of(),
+            List.of());
+
+    /** Number of classes unloaded since JVM start. */
+    public static final Signal.Metric JVM_CLASS_UNLOADED = new Signal.Metric(
+            "jvm.class.unloaded",
+            Instrument.COUNTER,
+            false,
+            "{class}",
+            "Number of classes unloaded since JVM start.",
+            Stability.STABLE,
+            List.of(),
+            List.of());
+
+    /** Number of processors available to the Java virtual machine. */
+    public static final Signal.Metric JVM_CPU_COUNT = new Signal.Metric(
+            "jvm.cpu.count",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{cpu}",
+            "Number of processors available to the Java virtual machine.",
+            Stability.STABLE,
+            List.of(),
+            List.of());
+
+    /** Recent CPU utilization for the process as reported by the JVM. */
+    public static final Signal.Metric JVM_CPU_RECENT_UTILIZATION = new Signal.Metric(
+            "jvm.cpu.recent_utilization",
+            Instrument.GAUGE,
+            true,
+            "1",
+            "Recent CPU utilization for the process as reported by the JVM.",
+            Stability.STABLE,
+            List.of(),
+            List.of());
+
+    /** CPU time used by the process as reported by the JVM. */
+    public static final Signal.Metric JVM_CPU_TIME = new Signal.Metric(
+            "jvm.cpu.time",
+            Instrument.COUNTER,
+            true,
+            "s",
+            "CPU time used by the process as reported by the JVM.",
+            Stability.STABLE,
+            List.of(),
+            List.of());
+
+    /** Duration of JVM garbage collection actions. */
+    public static final Signal.Metric JVM_GC_DURATION = new Signal.Metric(
+            "jvm.gc.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of JVM garbage collection actions.",
+            Stability.STABLE,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.JVM_GC_ACTION, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.JVM_GC_CAUSE, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.JVM_GC_NAME, Requirement.RECOMMENDED)));
+
+    /** Measure of memory committed. */
+    public static final Signal.Metric JVM_MEMORY_COMMITTED = new Signal.Metric(
+            "jvm.memory.committed",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "By",
+            "Measure of memory committed.",
+            Stability.STABLE,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.JVM_MEMORY_POOL_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.JVM_MEMORY_TYPE, Requirement.RECOMMENDED)));
+
+    /** Measure of max obtainable memory. */
+    public static final Signal.Metric JVM_MEMORY_LIMIT = new Signal.Metric(
+            "jvm.memory.limit",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "By",
+            "Measure of max obtainable memory.",
+            Stability.STABLE,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.JVM_MEMORY_POOL_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.JVM_MEMORY_TYPE, Requirement.RECOMMENDED)));
+
+    /** Measure of memory used. */
+    public static final Signal.Metric JVM_MEMORY_USED = new Signal.Metric(
+            "jvm.memory.used",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "By",
+            "Measure of memory used.",
+            Stability.STABLE,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.JVM_MEMORY_POOL_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.JVM_MEMORY_TYPE, Requirement.RECOMMENDED)));
+
+    /** Measure of memory used, as measured after the most recent garbage collection event on this pool. */
+    public static final Signal.Metric JVM_MEMORY_USED_AFTER_LAST_GC = new Signal.Metric(
+            "jvm.memory.used_after_last_gc",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "By",
+            "Measure of memory used, as measured after the most recent garbage collection event on this pool.",
+            Stability.STABLE,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.JVM_MEMORY_POOL_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.JVM_MEMORY_TYPE, Requirement.RECOMMENDED)));
+
+    /** Number of executing platform threads. */
+    public static final Signal.Metric JVM_THREAD_COUNT = new Signal.Metric(
+            "jvm.thread.count",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{thread}",
+            "Number of executing platform threads.",
+            Stability.STABLE,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.JVM_THREAD_DAEMON, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.JVM_THREAD_STATE, Requirement.RECOMMENDED)));
+
+    /** Number of changes in how slow the agent finds itself. */
+    public static final Signal.Metric AGENT_AWARENESS_CHANGES = new Signal.Metric(
+            "murmur.agent.awareness.changes",
+            Instrument.COUNTER,
+            false,
+            "{change}",
+            "Number of changes in how slow the agent finds itself.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** How slow the agent finds itself, 0 being healthy. */
+    public static final Signal.Metric AGENT_AWARENESS_SCORE = new Signal.Metric(
+            "murmur.agent.awareness.score",
+            Instrument.GAUGE,
+            false,
+            "{step}",
+            "How slow the agent finds itself, 0 being healthy.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of changes of the stage of the agent's life. */
+    public static final Signal.Metric AGENT_TRANSITIONS = new Signal.Metric(
+            "murmur.agent.transitions",
+            Instrument.COUNTER,
+            false,
+            "{transition}",
+            "Number of changes of the stage of the agent's life.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.AGENT_STATE, Requirement.REQUIRED)));
+
+    /** Whether the agent is in a trouble, 1, or not, 0; every kind of trouble is told from the start. */
+    public static final Signal.Metric AGENT_TROUBLES = new Signal.Metric(
+            "murmur.agent.troubles",
+            Instrument.GAUGE,
+            false,
+            "{trouble}",
+            "Whether the agent is in a trouble, 1, or not, 0; every kind of trouble is told from the start.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.AGENT_TROUBLE, Requirement.REQUIRED)));
+
+    /** Number of times that another agent was noticed to speak with the agent's key. */
+    public static final Signal.Metric AGENT_TWINS = new Signal.Metric(
+            "murmur.agent.twins",
+            Instrument.COUNTER,
+            false,
+            "{agent}",
+            "Number of times that another agent was noticed to speak with the agent's key.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Whether the agent is a voter, 1, or not, 0. */
+    public static final Signal.Metric AGENT_VOTER = new Signal.Metric(
+            "murmur.agent.voter",
+            Instrument.GAUGE,
+            false,
+            "{voter}",
+            "Whether the agent is a voter, 1, or not, 0.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of times that the agent's machine slept, its clock was set, or was found to differ from others or to agree again. */
+    public static final Signal.Metric CLOCK_CHANGES = new Signal.Metric(
+            "murmur.clock.changes",
+            Instrument.COUNTER,
+            false,
+            "{change}",
+            "Number of times that the agent's machine slept, its clock was set, or was found to differ from others or to agree again.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.CLOCK_CHANGE, Requirement.REQUIRED)));
+
+    /** How far the agent's clock is ahead of those of the other members, or behind if negative; 0 while it is near them. */
+    public static final Signal.Metric CLOCK_DIFFERENCE = new Signal.Metric(
+            "murmur.clock.difference",
+            Instrument.GAUGE,
+            true,
+            "s",
+            "How far the agent's clock is ahead of those of the other members, or behind if negative; 0 while it is near them.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of contents that the agent asked for and received or gave up on. */
+    public static final Signal.Metric CONTENT_FETCHES = new Signal.Metric(
+            "murmur.content.fetches",
+            Instrument.COUNTER,
+            false,
+            "{content}",
+            "Number of contents that the agent asked for and received or gave up on.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.CONTENT_FETCH_OUTCOME, Requirement.REQUIRED)));
+
+    /** Bytes of the contents fetched. */
+    public static final Signal.Metric CONTENT_IO = new Signal.Metric(
+            "murmur.content.io",
+            Instrument.COUNTER,
+            false,
+            "By",
+            "Bytes of the contents fetched.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of times that a voter was found to have signed two things that exclude each other. */
+    public static final Signal.Metric DECISION_CONTRADICTIONS = new Signal.Metric(
+            "murmur.decision.contradictions",
+            Instrument.COUNTER,
+            false,
+            "{contradiction}",
+            "Number of times that a voter was found to have signed two things that exclude each other.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Duration of the agreements on a block of results, from the voter's first step. */
+    public static final Signal.Metric DECISION_DURATION = new Signal.Metric(
+            "murmur.decision.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the agreements on a block of results, from the voter's first step.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of rounds in which the voters did not agree, as far as the agent took part. */
+    public static final Signal.Metric DECISION_FAILED_ROUNDS = new Signal.Metric(
+            "murmur.decision.failed_rounds",
+            Instrument.COUNTER,
+            false,
+            "{round}",
+            "Number of rounds in which the voters did not agree, as far as the agent took part.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of received messages about decisions that changed nothing. */
+    public static final Signal.Metric DECISION_REFUSALS = new Signal.Metric(
+            "murmur.decision.refusals",
+            Instrument.COUNTER,
+            false,
+            "{message}",
+            "Number of received messages about decisions that changed nothing.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.REQUIRED)));
+
+    /** Number of questions of DNS that the agent answered; only told if `dns.bind` is set. */
+    public static final Signal.Metric DNS_ANSWERS = new Signal.Metric(
+            "murmur.dns.answers",
+            Instrument.COUNTER,
+            false,
+            "{answer}",
+            "Number of questions of DNS that the agent answered; only told if `dns.bind` is set.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.DNS_OUTCOME, Requirement.REQUIRED)));
+
+    /** Duration of the elections that the agent won, from its candidacy. */
+    public static final Signal.Metric ELECTION_DURATION = new Signal.Metric(
+            "murmur.election.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the elections that the agent won, from its candidacy.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.REQUIRED)));
+
+    /** Number of steps in elections that the agent took or learnt of. */
+    public static final Signal.Metric ELECTION_STEPS = new Signal.Metric(
+            "murmur.election.steps",
+            Instrument.COUNTER,
+            false,
+            "{step}",
+            "Number of steps in elections that the agent took or learnt of.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ELECTION_STEP, Requirement.REQUIRED)));
+
+    /** Number of voters. */
+    public static final Signal.Metric EPOCH_VOTERS = new Signal.Metric(
+            "murmur.epoch.voters",
+            Instrument.GAUGE,
+            false,
+            "{voter}",
+            "Number of voters.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of exchanges that the agent answered. */
+    public static final Signal.Metric GOSSIP_ANSWERS = new Signal.Metric(
+            "murmur.gossip.answers",
+            Instrument.COUNTER,
+            false,
+            "{exchange}",
+            "Number of exchanges that the agent answered.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.EXCHANGE_AGREEMENT, Requirement.REQUIRED)));
+
+    /** Number of peers contacted in gossip rounds. */
+    public static final Signal.Metric GOSSIP_CONTACTS = new Signal.Metric(
+            "murmur.gossip.contacts",
+            Instrument.COUNTER,
+            false,
+            "{contact}",
+            "Number of peers contacted in gossip rounds.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Duration of the exchanges that the agent opened, from its digest to the peer's answer. */
+    public static final Signal.Metric GOSSIP_EXCHANGE_DURATION = new Signal.Metric(
+            "murmur.gossip.exchange.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the exchanges that the agent opened, from its digest to the peer's answer.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.EXCHANGE_AGREEMENT, Requirement.REQUIRED)));
+
+    /** Number of exchanges that the agent opened. */
+    public static final Signal.Metric GOSSIP_EXCHANGES = new Signal.Metric(
+            "murmur.gossip.exchanges",
+            Instrument.COUNTER,
+            false,
+            "{exchange}",
+            "Number of exchanges that the agent opened.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.EXCHANGE_OUTCOME, Requirement.REQUIRED)));
+
+    /** Number of entries passed on in gossip rounds. */
+    public static final Signal.Metric GOSSIP_NEWS = new Signal.Metric(
+            "murmur.gossip.news",
+            Instrument.COUNTER,
+            false,
+            "{entry}",
+            "Number of entries passed on in gossip rounds.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Time from the writing of an entry, by its version, to its application at this agent. */
+    public static final Signal.Metric GOSSIP_PROPAGATION_DELAY = new Signal.Metric(
+            "murmur.gossip.propagation.delay",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Time from the writing of an entry, by its version, to its application at this agent.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of agents that an applied entry passed since its writer. */
+    public static final Signal.Metric GOSSIP_PROPAGATION_HOPS = new Signal.Metric(
+            "murmur.gossip.propagation.hops",
+            Instrument.HISTOGRAM,
+            false,
+            "{hop}",
+            "Number of agents that an applied entry passed since its writer.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of descents of the Merkle tries begun to find what differs from a peer. */
+    public static final Signal.Metric GOSSIP_REPAIRS = new Signal.Metric(
+            "murmur.gossip.repairs",
+            Instrument.COUNTER,
+            false,
+            "{repair}",
+            "Number of descents of the Merkle tries begun to find what differs from a peer.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of gossip rounds begun. */
+    public static final Signal.Metric GOSSIP_ROUNDS = new Signal.Metric(
+            "murmur.gossip.rounds",
+            Instrument.COUNTER,
+            false,
+            "{round}",
+            "Number of gossip rounds begun.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of leaders with a valid lease that the agent knows in its group, 0 or 1. */
+    public static final Signal.Metric GROUP_LEADERS = new Signal.Metric(
+            "murmur.group.leaders",
+            Instrument.GAUGE,
+            false,
+            "{leader}",
+            "Number of leaders with a valid lease that the agent knows in its group, 0 or 1.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED)));
+
+    /** Number of commands that the agent's handlers were to run; only told if it has handlers. */
+    public static final Signal.Metric HANDLER_RUNS = new Signal.Metric(
+            "murmur.handler.runs",
+            Instrument.COUNTER,
+            false,
+            "{run}",
+            "Number of commands that the agent's handlers were to run; only told if it has handlers.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.HANDLER_OUTCOME, Requirement.REQUIRED)));
+
+    /** Number of changes of the tree that the agent made or learnt of. */
+    public static final Signal.Metric HIERARCHY_CHANGES = new Signal.Metric(
+            "murmur.hierarchy.changes",
+            Instrument.COUNTER,
+            false,
+            "{change}",
+            "Number of changes of the tree that the agent made or learnt of.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.HIERARCHY_CHANGE, Requirement.REQUIRED)));
+
+    /** Number of times that the agent had the swarm counted. */
+    public static final Signal.Metric HIERARCHY_COUNTS = new Signal.Metric(
+            "murmur.hierarchy.counts",
+            Instrument.COUNTER,
+            false,
+            "{count}",
+            "Number of times that the agent had the swarm counted.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.COUNT_OUTCOME, Requirement.REQUIRED)));
+
+    /** Number of received messages of the hierarchy that changed nothing. */
+    public static final Signal.Metric HIERARCHY_REFUSALS = new Signal.Metric(
+            "murmur.hierarchy.refusals",
+            Instrument.COUNTER,
+            false,
+            "{message}",
+            "Number of received messages of the hierarchy that changed nothing.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.MESSAGE_FAMILY, Requirement.REQUIRED)));
+
+    /** Number of times that the agent stepped down as a leader. */
+    public static final Signal.Metric LEADER_RESIGNATIONS = new Signal.Metric(
+            "murmur.leader.resignations",
+            Instrument.COUNTER,
+            false,
+            "{resignation}",
+            "Number of times that the agent stepped down as a leader.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEADER_RESIGNATION_REASON, Requirement.RECOMMENDED)));
+
+    /** The term in which the agent leads a group; told only while it does. */
+    public static final Signal.Metric LEADER_TERM = new Signal.Metric(
+            "murmur.leader.term",
+            Instrument.GAUGE,
+            false,
+            "{term}",
+            "The term in which the agent leads a group; told only while it does.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.GROUP_LEVEL, Requirement.REQUIRED)));
+
+    /** The last entry of the log that the replica has applied. */
+    public static final Signal.Metric LEDGER_APPLIED_INDEX = new Signal.Metric(
+            "murmur.ledger.applied.index",
+            Instrument.GAUGE,
+            false,
+            "{entry}",
+            "The last entry of the log that the replica has applied.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** Duration of the replication of a batch, at its leader. */
+    public static final Signal.Metric LEDGER_COMMIT_DURATION = new Signal.Metric(
+            "murmur.ledger.commit.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the replication of a batch, at its leader.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** The last entry of the log that the replica knows to be committed. */
+    public static final Signal.Metric LEDGER_COMMIT_INDEX = new Signal.Metric(
+            "murmur.ledger.commit.index",
+            Instrument.GAUGE,
+            false,
+            "{entry}",
+            "The last entry of the log that the replica knows to be committed.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** Whether the agent leads the shard, 1, or only holds a replica, 0. */
+    public static final Signal.Metric LEDGER_LEADER = new Signal.Metric(
+            "murmur.ledger.leader",
+            Instrument.GAUGE,
+            false,
+            "{leader}",
+            "Whether the agent leads the shard, 1, or only holds a replica, 0.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** Number of new leaders that the replica learnt of. */
+    public static final Signal.Metric LEDGER_LEADER_CHANGES = new Signal.Metric(
+            "murmur.ledger.leader_changes",
+            Instrument.COUNTER,
+            false,
+            "{change}",
+            "Number of new leaders that the replica learnt of.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** Number of replicas that the agent, as the leader, gave to another agent. */
+    public static final Signal.Metric LEDGER_MOVES = new Signal.Metric(
+            "murmur.ledger.moves",
+            Instrument.COUNTER,
+            false,
+            "{replica}",
+            "Number of replicas that the agent, as the leader, gave to another agent.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** Number of transactions across shards that have not ended at the replica. */
+    public static final Signal.Metric LEDGER_OPEN_TRANSACTIONS = new Signal.Metric(
+            "murmur.ledger.open_transactions",
+            Instrument.GAUGE,
+            false,
+            "{transaction}",
+            "Number of transactions across shards that have not ended at the replica.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** Duration of requests to the ledger at the agent that was asked, except those that take a lock. */
+    public static final Signal.Metric LEDGER_REQUEST_DURATION = new Signal.Metric(
+            "murmur.ledger.request.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of requests to the ledger at the agent that was asked, except those that take a lock.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED)));
+
+    /** Number of open sessions that the replica holds. */
+    public static final Signal.Metric LEDGER_SESSIONS = new Signal.Metric(
+            "murmur.ledger.sessions",
+            Instrument.GAUGE,
+            false,
+            "{session}",
+            "Number of open sessions that the replica holds.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** Size of the replica's last snapshot. */
+    public static final Signal.Metric LEDGER_SNAPSHOT_SIZE = new Signal.Metric(
+            "murmur.ledger.snapshot.size",
+            Instrument.GAUGE,
+            false,
+            "By",
+            "Size of the replica's last snapshot.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** The Raft term of the agent's replica. */
+    public static final Signal.Metric LEDGER_TERM = new Signal.Metric(
+            "murmur.ledger.term",
+            Instrument.GAUGE,
+            false,
+            "{term}",
+            "The Raft term of the agent's replica.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** Whether the agent's ledger is in a trouble, 1, or not, 0. */
+    public static final Signal.Metric LEDGER_TROUBLES = new Signal.Metric(
+            "murmur.ledger.troubles",
+            Instrument.GAUGE,
+            false,
+            "{trouble}",
+            "Whether the agent's ledger is in a trouble, 1, or not, 0.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_CAUSE, Requirement.REQUIRED)));
+
+    /** Bytes that the replica holds. */
+    public static final Signal.Metric LEDGER_USAGE = new Signal.Metric(
+            "murmur.ledger.usage",
+            Instrument.GAUGE,
+            false,
+            "By",
+            "Bytes that the replica holds.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
+    /** Each dead member, told by its group's leader and by the three live members with the least ids; at most ten. */
+    public static final Signal.Metric MEMBER_DEAD = new Signal.Metric(
+            "murmur.member.dead",
+            Instrument.GAUGE,
+            false,
+            "{member}",
+            "Each dead member, told by its group's leader and by the three live members with the least ids; at most ten.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.PEER_ID, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_NAME, Requirement.REQUIRED), new Use(MurmurAttributes.Declared.PEER_ZONE, Requirement.REQUIRED)));
+
+    /** Number of changes in what is believed of members. */
+    public static final Signal.Metric MEMBERSHIP_CHANGES = new Signal.Metric(
+            "murmur.membership.changes",
+            Instrument.COUNTER,
+            false,
+            "{change}",
+            "Number of changes in what is believed of members.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.MEMBER_STATE, Requirement.REQUIRED)));
+
+    /** Number of claims against the agent that it refuted. */
+    public static final Signal.Metric MEMBERSHIP_REFUTATIONS = new Signal.Metric(
+            "murmur.membership.refutations",
+            Instrument.COUNTER,
+            false,
+            "{refutation}",
+            "Number of claims against the agent that it refuted.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of members forgotten after they had been gone for long. */
+    public static final Signal.Metric MEMBERSHIP_REMOVALS = new Signal.Metric(
+            "murmur.membership.removals",
+            Instrument.COUNTER,
+            false,
+            "{member}",
+            "Number of members forgotten after they had been gone for long.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of members that the agent knows, itself included. */
+    public static final Signal.Metric MEMBERSHIP_SIZE = new Signal.Metric(
+            "murmur.membership.size",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{member}",
+            "Number of members that the agent knows, itself included.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.GROUP_ID, Requirement.OPT_IN), new Use(MurmurAttributes.Declared.MEMBER_STATE, Requirement.REQUIRED)));
+
+    /** Number of entries given up on for one receiver since nobody answered or there was no room. */
+    public static final Signal.Metric MULTICAST_ABANDONMENTS = new Signal.Metric(
+            "murmur.multicast.abandonments",
+            Instrument.COUNTER,
+            false,
+            "{entry}",
+            "Number of entries given up on for one receiver since nobody answered or there was no room.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of offers of new entries to mates. */
+    public static final Signal.Metric MULTICAST_ANNOUNCEMENTS = new Signal.Metric(
+            "murmur.multicast.announcements",
+            Instrument.COUNTER,
+            false,
+            "{offer}",
+            "Number of offers of new entries to mates.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of entries that the agent was to carry on. */
+    public static final Signal.Metric MULTICAST_ENTRIES = new Signal.Metric(
+            "murmur.multicast.entries",
+            Instrument.COUNTER,
+            false,
+            "{entry}",
+            "Number of entries that the agent was to carry on.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of received datagrams that have the agent carry entries on. */
+    public static final Signal.Metric MULTICAST_JOBS = new Signal.Metric(
+            "murmur.multicast.jobs",
+            Instrument.COUNTER,
+            false,
+            "{datagram}",
+            "Number of received datagrams that have the agent carry entries on.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of datagrams sent or received. */
+    public static final Signal.Metric NETWORK_DATAGRAMS = new Signal.Metric(
+            "murmur.network.datagrams",
+            Instrument.COUNTER,
+            false,
+            "{datagram}",
+            "Number of datagrams sent or received.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.NETWORK_IO_DIRECTION, Requirement.REQUIRED)));
+
+    /** Bytes of the datagrams sent or received. */
+    public static final Signal.Metric NETWORK_IO = new Signal.Metric(
+            "murmur.network.io",
+            Instrument.COUNTER,
+            false,
+            "By",
+            "Bytes of the datagrams sent or received.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.NETWORK_IO_DIRECTION, Requirement.REQUIRED)));
+
+    /** Number of datagrams left unsent to keep the agent's bound. */
+    public static final Signal.Metric NETWORK_THROTTLES = new Signal.Metric(
+            "murmur.network.throttles",
+            Instrument.COUNTER,
+            false,
+            "{datagram}",
+            "Number of datagrams left unsent to keep the agent's bound.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** For how long the agent still has a passport, or 0 if it has none that is valid; only told if `security.passport` is set. */
+    public static final Signal.Metric PASSPORT_REMAINING = new Signal.Metric(
+            "murmur.passport.remaining",
+            Instrument.GAUGE,
+            false,
+            "s",
+            "For how long the agent still has a passport, or 0 if it has none that is valid; only told if `security.passport` is set.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Duration of the probes of the failure detector. */
+    public static final Signal.Metric PROBE_DURATION = new Signal.Metric(
+            "murmur.probe.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "Duration of the probes of the failure detector.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.PROBE_OUTCOME, Requirement.REQUIRED)));
+
+    /** Number of probes of the failure detector that are over. */
+    public static final Signal.Metric PROBES = new Signal.Metric(
+            "murmur.probes",
+            Instrument.COUNTER,
+            false,
+            "{probe}",
+            "Number of probes of the failure detector that are over.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.PROBE_OUTCOME, Requirement.REQUIRED)));
+
+    /** Number of questions without a result that the agent knows. */
+    public static final Signal.Metric QUESTION_OPEN = new Signal.Metric(
+            "murmur.question.open",
+            Instrument.GAUGE,
+            false,
+            "{question}",
+            "Number of questions without a result that the agent knows.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.QUESTION_STATE, Requirement.REQUIRED)));
+
+    /** Number of questions that ended. */
+    public static final Signal.Metric QUESTION_RESULTS = new Signal.Metric(
+            "murmur.question.results",
+            Instrument.COUNTER,
+            false,
+            "{question}",
+            "Number of questions that ended.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.QUESTION_OUTCOME, Requirement.REQUIRED)));
+
+    /** Number of questions that the agent answered as a voter. */
+    public static final Signal.Metric QUESTION_VOTES = new Signal.Metric(
+            "murmur.question.votes",
+            Instrument.COUNTER,
+            false,
+            "{question}",
+            "Number of questions that the agent answered as a voter.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of services beside the agent; only told if it has any. */
+    public static final Signal.Metric SERVICE_INSTANCES = new Signal.Metric(
+            "murmur.service.instances",
+            Instrument.GAUGE,
+            false,
+            "{service}",
+            "Number of services beside the agent; only told if it has any.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.SERVICE_HEALTH, Requirement.REQUIRED)));
+
+    /** Number of tombstones dropped. */
+    public static final Signal.Metric STATE_COLLECTED = new Signal.Metric(
+            "murmur.state.collected",
+            Instrument.COUNTER,
+            false,
+            "{tombstone}",
+            "Number of tombstones dropped.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of collections of tombstones. */
+    public static final Signal.Metric STATE_COLLECTIONS = new Signal.Metric(
+            "murmur.state.collections",
+            Instrument.COUNTER,
+            false,
+            "{collection}",
+            "Number of collections of tombstones.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of received entries. */
+    public static final Signal.Metric STATE_MERGES = new Signal.Metric(
+            "murmur.state.merges",
+            Instrument.COUNTER,
+            false,
+            "{entry}",
+            "Number of received entries.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.STATE_MERGE_OUTCOME, Requirement.REQUIRED)));
+
+    /** Number of entries in the replicated state, tombstones included. */
+    public static final Signal.Metric STATE_SIZE = new Signal.Metric(
+            "murmur.state.size",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{entry}",
+            "Number of entries in the replicated state, tombstones included.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Bytes of the entries in the replicated state. */
+    public static final Signal.Metric STATE_USAGE = new Signal.Metric(
+            "murmur.state.usage",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "By",
+            "Bytes of the entries in the replicated state.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of());
+
+    /** Number of writes asked for by the agent's application. */
+    public static final Signal.Metric STATE_WRITES = new Signal.Metric(
+            "murmur.state.writes",
+            Instrument.COUNTER,
+            false,
+            "{entry}",
+            "Number of writes asked for by the agent's application.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED)));
+
+    /** Number of patterns that agents of the swarm make together, as the agent sees it; only told of kinds that there are. */
+    public static final Signal.Metric SWARM_PATTERNS = new Signal.Metric(
+            "murmur.swarm.patterns",
+            Instrument.GAUGE,
+            false,
+            "{pattern}",
+            "Number of patterns that agents of the swarm make together, as the agent sees it; only told of kinds that there are.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.PATTERN_KIND, Requirement.REQUIRED)));
+
+    /** Number of trace contexts that came with an entry that was news or with a write. */
+    public static final Signal.Metric TRACE_CONTEXTS = new Signal.Metric(
+            "murmur.trace.contexts",
+            Instrument.COUNTER,
+            false,
+            "{context}",
+            "Number of trace contexts that came with an entry that was news or with a write.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.TRACE_CONTEXT_OUTCOME, Requirement.REQUIRED)));
+
+    /** Number of received datagrams that are not of this protocol. */
+    public static final Signal.Metric WIRE_REFUSALS = new Signal.Metric(
+            "murmur.wire.refusals",
+            Instrument.COUNTER,
+            false,
+            "{datagram}",
+            "Number of received datagrams that are not of this protocol.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.REQUIRED)));
+
+    /** The number of log records for which the export has finished, either successful or failed. */
+    public static final Signal.Metric OTEL_SDK_EXPORTER_LOG_EXPORTED = new Signal.Metric(
+            "otel.sdk.exporter.log.exported",
+            Instrument.COUNTER,
+            false,
+            "{log_record}",
+            "The number of log records for which the export has finished, either successful or failed.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_PORT, Requirement.RECOMMENDED)));
+
+    /** The number of log records which were passed to the exporter, but that have not been exported yet (neither successful, nor failed). */
+    public static final Signal.Metric OTEL_SDK_EXPORTER_LOG_INFLIGHT = new Signal.Metric(
+            "otel.sdk.exporter.log.inflight",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{log_record}",
+            "The number of log records which were passed to the exporter, but that have not been exported yet (neither successful, nor failed).",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_PORT, Requirement.RECOMMENDED)));
+
+    /** The number of metric data points for which the export has finished, either successful or failed. */
+    public static final Signal.Metric OTEL_SDK_EXPORTER_METRIC_DATA_POINT_EXPORTED = new Signal.Metric(
+            "otel.sdk.exporter.metric_data_point.exported",
+            Instrument.COUNTER,
+            false,
+            "{data_point}",
+            "The number of metric data points for which the export has finished, either successful or failed.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_PORT, Requirement.RECOMMENDED)));
+
+    /** The number of metric data points which were passed to the exporter, but that have not been exported yet (neither successful, nor failed). */
+    public static final Signal.Metric OTEL_SDK_EXPORTER_METRIC_DATA_POINT_INFLIGHT = new Signal.Metric(
+            "otel.sdk.exporter.metric_data_point.inflight",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{data_point}",
+            "The number of metric data points which were passed to the exporter, but that have not been exported yet (neither successful, nor failed).",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_PORT, Requirement.RECOMMENDED)));
+
+    /** The duration of exporting a batch of telemetry records. */
+    public static final Signal.Metric OTEL_SDK_EXPORTER_OPERATION_DURATION = new Signal.Metric(
+            "otel.sdk.exporter.operation.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "The duration of exporting a batch of telemetry records.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.CONDITIONALLY_REQUIRED), new Use(MurmurAttributes.Declared.HTTP_RESPONSE_STATUS_CODE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.RPC_RESPONSE_STATUS_CODE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_PORT, Requirement.RECOMMENDED)));
+
+    /** The number of spans for which the export has finished, either successful or failed. */
+    public static final Signal.Metric OTEL_SDK_EXPORTER_SPAN_EXPORTED = new Signal.Metric(
+            "otel.sdk.exporter.span.exported",
+            Instrument.COUNTER,
+            false,
+            "{span}",
+            "The number of spans for which the export has finished, either successful or failed.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_PORT, Requirement.RECOMMENDED)));
+
+    /** The number of spans which were passed to the exporter, but that have not been exported yet (neither successful, nor failed). */
+    public static final Signal.Metric OTEL_SDK_EXPORTER_SPAN_INFLIGHT = new Signal.Metric(
+            "otel.sdk.exporter.span.inflight",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{span}",
+            "The number of spans which were passed to the exporter, but that have not been exported yet (neither successful, nor failed).",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_ADDRESS, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.SERVER_PORT, Requirement.RECOMMENDED)));
+
+    /** The number of logs submitted to enabled SDK Loggers. */
+    public static final Signal.Metric OTEL_SDK_LOG_CREATED = new Signal.Metric(
+            "otel.sdk.log.created",
+            Instrument.COUNTER,
+            false,
+            "{log_record}",
+            "The number of logs submitted to enabled SDK Loggers.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of());
+
+    /** The duration of the collect operation of the metric reader. */
+    public static final Signal.Metric OTEL_SDK_METRIC_READER_COLLECTION_DURATION = new Signal.Metric(
+            "otel.sdk.metric_reader.collection.duration",
+            Instrument.HISTOGRAM,
+            true,
+            "s",
+            "The duration of the collect operation of the metric reader.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED)));
+
+    /** The number of log records for which the processing has finished, either successful or failed. */
+    public static final Signal.Metric OTEL_SDK_PROCESSOR_LOG_PROCESSED = new Signal.Metric(
+            "otel.sdk.processor.log.processed",
+            Instrument.COUNTER,
+            false,
+            "{log_record}",
+            "The number of log records for which the processing has finished, either successful or failed.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED)));
+
+    /** The maximum number of log records the queue of a given instance of an SDK Log Record processor can hold. */
+    public static final Signal.Metric OTEL_SDK_PROCESSOR_LOG_QUEUE_CAPACITY = new Signal.Metric(
+            "otel.sdk.processor.log.queue.capacity",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{log_record}",
+            "The maximum number of log records the queue of a given instance of an SDK Log Record processor can hold.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED)));
+
+    /** The number of log records in the queue of a given instance of an SDK log processor. */
+    public static final Signal.Metric OTEL_SDK_PROCESSOR_LOG_QUEUE_SIZE = new Signal.Metric(
+            "otel.sdk.processor.log.queue.size",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{log_record}",
+            "The number of log records in the queue of a given instance of an SDK log processor.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED)));
+
+    /** The number of spans for which the processing has finished, either successful or failed. */
+    public static final Signal.Metric OTEL_SDK_PROCESSOR_SPAN_PROCESSED = new Signal.Metric(
+            "otel.sdk.processor.span.processed",
+            Instrument.COUNTER,
+            false,
+            "{span}",
+            "The number of spans for which the processing has finished, either successful or failed.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.ERROR_TYPE, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED)));
+
+    /** The maximum number of spans the queue of a given instance of an SDK span processor can hold. */
+    public static final Signal.Metric OTEL_SDK_PROCESSOR_SPAN_QUEUE_CAPACITY = new Signal.Metric(
+            "otel.sdk.processor.span.queue.capacity",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{span}",
+            "The maximum number of spans the queue of a given instance of an SDK span processor can hold.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED)));
+
+    /** The number of spans in the queue of a given instance of an SDK span processor. */
+    public static final Signal.Metric OTEL_SDK_PROCESSOR_SPAN_QUEUE_SIZE = new Signal.Metric(
+            "otel.sdk.processor.span.queue.size",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{span}",
+            "The number of spans in the queue of a given instance of an SDK span processor.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.OTEL_COMPONENT_NAME, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_COMPONENT_TYPE, Requirement.RECOMMENDED)));
+
+    /** The number of created spans with `recording=true` for which the end operation has not been called yet. */
+    public static final Signal.Metric OTEL_SDK_SPAN_LIVE = new Signal.Metric(
+            "otel.sdk.span.live",
+            Instrument.UPDOWNCOUNTER,
+            false,
+            "{span}",
+            "The number of created spans with `recording=true` for which the end operation has not been called yet.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.OTEL_SPAN_SAMPLING_RESULT, Requirement.RECOMMENDED)));
+
+    /** The number of created spans. */
+    public static final Signal.Metric OTEL_SDK_SPAN_STARTED = new Signal.Metric(
+            "otel.sdk.span.started",
+            Instrument.COUNTER,
+            false,
+            "{span}",
+            "The number of created spans.",
+            Stability.DEVELOPMENT,
+            List.of(),
+            List.of(new Use(MurmurAttributes.Declared.OTEL_SPAN_PARENT_ORIGIN, Requirement.RECOMMENDED), new Use(MurmurAttributes.Declared.OTEL_SPAN_SAMPLING_RESULT, Requirement.RECOMMENDED)));
+
+    static final List<Signal.Metric> ALL = List.of(
+            HTTP_SERVER_REQUEST_DURATION,
+            JVM_CLASS_COUNT,
+            JVM_CLASS_LOADED,
+            JVM_CLASS_UNLOADED,
+            JVM_CPU_COUNT,
+            JVM_CPU_RECENT_UTILIZATION,
+            JVM_CPU_TIME,
+            JVM_GC_DURATION,
+            JVM_MEMORY_COMMITTED,
+            JVM_MEMORY_LIMIT,
+            JVM_MEMORY_USED,
+            JVM_MEMORY_USED_AFTER_LAST_GC,
+            JVM_THREAD_COUNT,
+            AGENT_AWARENESS_CHANGES,
+            AGENT_AWARENESS_SCORE,
+            AGENT_TRANSITIONS,
+            AGENT_TROUBLES,
+            AGENT_TWINS,
+            AGENT_VOTER,
+            CLOCK_CHANGES,
+            CLOCK_DIFFERENCE,
+            CONTENT_FETCHES,
+            CONTENT_IO,
+            DECISION_CONTRADICTIONS,
+            DECISION_DURATION,
+            DECISION_FAILED_ROUNDS,
+            DECISION_REFUSALS,
+            DNS_ANSWERS,
+            ELECTION_DURATION,
+            ELECTION_STEPS,
+            EPOCH_VOTERS,
+            GOSSIP_ANSWERS,
+            GOSSIP_CONTACTS,
+            GOSSIP_EXCHANGE_DURATION,
+            GOSSIP_EXCHANGES,
+            GOSSIP_NEWS,
+            GOSSIP_PROPAGATION_DELAY,
+            GOSSIP_PROPAGATION_HOPS,
+            GOSSIP_REPAIRS,
+            GOSSIP_ROUNDS,
+            GROUP_LEADERS,
+            HANDLER_RUNS,
+            HIERARCHY_CHANGES,
+            HIERARCHY_COUNTS,
+            HIERARCHY_REFUSALS,
+            LEADER_RESIGNATIONS,
+            LEADER_TERM,
+            LEDGER_APPLIED_INDEX,
+            LEDGER_COMMIT_DURATION,
+            LEDGER_COMMIT_INDEX,
+            LEDGER_LEADER,
+            LEDGER_LEADER_CHANGES,
+            LEDGER_MOVES,
+            LEDGER_OPEN_TRANSACTIONS,
+            LEDGER_REQUEST_DURATION,
+            LEDGER_SESSIONS,
+            LEDGER_SNAPSHOT_SIZE,
+            LEDGER_TERM,
+            LEDGER_TROUBLES,
+            LEDGER_USAGE,
+            MEMBER_DEAD,
+            MEMBERSHIP_CHANGES,
+            MEMBERSHIP_REFUTATIONS,
+            MEMBERSHIP_REMOVALS,
+            MEMBERSHIP_SIZE,
+            MULTICAST_ABANDONMENTS,
+            MULTICAST_ANNOUNCEMENTS,
+            MULTICAST_ENTRIES,
+            MULTICAST_JOBS,
+            NETWORK_DATAGRAMS,
+            NETWORK_IO,
+            NETWORK_THROTTLES,
+            PASSPORT_REMAINING,
+            PROBE_DURATION,
+            PROBES,
+            QUESTION_OPEN,
+            QUESTION_RESULTS,
+            QUESTION_VOTES,
+            SERVICE_INSTANCES,
+            STATE_COLLECTED,
+            STATE_COLLECTIONS,
+            STATE_MERGES,
+            STATE_SIZE,
+            STATE_USAGE,
+            STATE_WRITES,
+            SWARM_PATTERNS,
+            TRACE_CONTEXTS,
+            WIRE_REFUSALS,
+            OTEL_SDK_EXPORTER_LOG_EXPORTED,
+            OTEL_SDK_EXPORTER_LOG_INFLIGHT,
+            OTEL_SDK_EXPORTER_METRIC_DATA_POINT_EXPORTED,
+            OTEL_SDK_EXPORTER_METRIC_DATA_POINT_INFLIGHT,
+            OTEL_SDK_EXPORTER_OPERATION_DURATION,
+            OTEL_SDK_EXPORTER_SPAN_EXPORTED,
+            OTEL_SDK_EXPORTER_SPAN_INFLIGHT,
+            OTEL_SDK_LOG_CREATED,
+            OTEL_SDK_METRIC_READER_COLLECTION_DURATION,
+            OTEL_SDK_PROCESSOR_LOG_PROCESSED,
+            OTEL_SDK_PROCESSOR_LOG_QUEUE_CAPACITY,
+            OTEL_SDK_PROCESSOR_LOG_QUEUE_SIZE,
+            OTEL_SDK_PROCESSOR_SPAN_PROCESSED,
+            OTEL_SDK_PROCESSOR_SPAN_QUEUE_CAPACITY,
+            OTEL_SDK_PROCESSOR_SPAN_QUEUE_SIZE,
+            OTEL_SDK_SPAN_LIVE,
+            OTEL_SDK_SPAN_STARTED);
+
+    /** By name, those that every agent tells unless it is asked for more, and what of them. */
+    public static final Map<String, Basic> BASIC = Map.ofEntries(
+            Map.entry("murmur.agent.awareness.score", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.agent.troubles", new Basic(List.of("murmur.agent.trouble"), List.of(), List.of())),
+            Map.entry("murmur.agent.voter", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.clock.difference", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.decision.contradictions", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.decision.failed_rounds", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.dns.answers", new Basic(List.of("murmur.dns.outcome"), List.of(), List.of())),
+            Map.entry("murmur.epoch.voters", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.gossip.exchanges", new Basic(List.of("murmur.exchange.outcome"), List.of(), List.of())),
+            Map.entry("murmur.gossip.propagation.delay", new Basic(List.of(), List.of(), List.of(0.1d, 1d, 10d, 60d))),
+            Map.entry("murmur.gossip.rounds", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.group.leaders", new Basic(List.of("murmur.group.id"), List.of(), List.of())),
+            Map.entry("murmur.handler.runs", new Basic(List.of("murmur.handler.outcome"), List.of(), List.of())),
+            Map.entry("murmur.leader.resignations", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.leader.term", new Basic(List.of("murmur.group.id", "murmur.group.level"), List.of(), List.of())),
+            Map.entry("murmur.ledger.applied.index", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.ledger.commit.duration", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of(0.001d, 0.0025d, 0.005d, 0.01d, 0.025d, 0.1d, 0.25d, 1d, 5d))),
+            Map.entry("murmur.ledger.commit.index", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.ledger.leader", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.ledger.leader_changes", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.ledger.moves", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.ledger.open_transactions", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.ledger.request.duration", new Basic(List.of("error.type"), List.of(), List.of(0.001d, 0.0025d, 0.005d, 0.01d, 0.025d, 0.1d, 0.25d, 1d, 5d))),
+            Map.entry("murmur.ledger.sessions", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.ledger.snapshot.size", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.ledger.term", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.ledger.troubles", new Basic(List.of("murmur.ledger.cause"), List.of(), List.of())),
+            Map.entry("murmur.ledger.usage", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.member.dead", new Basic(List.of("murmur.peer.id", "murmur.peer.name", "murmur.peer.zone"), List.of(), List.of())),
+            Map.entry("murmur.membership.size", new Basic(List.of("murmur.member.state", "murmur.group.id"), List.of(), List.of())),
+            Map.entry("murmur.network.datagrams", new Basic(List.of("network.io.direction"), List.of(), List.of())),
+            Map.entry("murmur.network.io", new Basic(List.of("network.io.direction"), List.of(), List.of())),
+            Map.entry("murmur.network.throttles", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.passport.remaining", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.question.open", new Basic(List.of("murmur.question.state"), List.of(), List.of())),
+            Map.entry("murmur.question.results", new Basic(List.of("murmur.question.outcome"), List.of(), List.of())),
+            Map.entry("murmur.service.instances", new Basic(List.of("murmur.service.health"), List.of(), List.of())),
+            Map.entry("murmur.state.merges", new Basic(List.of("murmur.state.merge.outcome"), List.of("forged", "full"), List.of())),
+            Map.entry("murmur.state.size", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.state.usage", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.state.writes", new Basic(List.of(), List.of(), List.of())),
+            Map.entry("murmur.swarm.patterns", new Basic(List.of("murmur.pattern.kind"), List.of(), List.of())),
+            Map.entry("murmur.wire.refusals", new Basic(List.of(), List.of(), List.of())));
+
+    private MurmurMetrics() {}
+
+    /** Duration of HTTP server requests. Unit: {@code s}. */
+    public static DoubleHistogramBuilder httpServerRequestDuration(Meter meter) {
+        return meter.histogramBuilder(HTTP_SERVER_REQUEST_DURATION.name()).setUnit(HTTP_SERVER_REQUEST_DURATION.unit()).setDescription(HTTP_SERVER_REQUEST_DURATION.brief());
+    }
+
+    /** Number of classes currently loaded. Unit: {@code {class}}. */
+    public static LongUpDownCounterBuilder jvmClassCount(Meter meter) {
+        return meter.upDownCounterBuilder(JVM_CLASS_COUNT.name()).setUnit(JVM_CLASS_COUNT.unit()).setDescription(JVM_CLASS_COUNT.brief());
+    }
+
+    /** Number of classes loaded since JVM start. Unit: {@code {class}}. */
+    public static LongCounterBuilder jvmClassLoaded(Meter meter) {
+        return meter.counterBuilder(JVM_CLASS_LOADED.name()).setUnit(JVM_CLASS_LOADED.unit()).setDescription(JVM_CLASS_LOADED.brief());
+    }
+
+    /** Number of classes unloaded since JVM start. Unit: {@code {class}}. */
+    public static LongCounterBuilder jvmClassUnloaded(Meter meter) {
+        return meter.counterBuilder(JVM_CLASS_UNLOADED.name()).setUnit(JVM_CLASS_UNLOADED.unit()).setDescription(JVM_CLASS_UNLOADED.brief());
+    }
+
+    /** Number of processors available to the Java virtual machine. Unit: {@code {cpu}}. */
+    public static LongUpDownCounterBuilder jvmCpuCount(Meter meter) {
+        return meter.upDownCounterBuilder(JVM_CPU_COUNT.name()).setUnit(JVM_CPU_COUNT.unit()).setDescription(JVM_CPU_COUNT.brief());
+    }
+
+    /** Recent CPU utilization for the process as reported by the JVM. Unit: {@code 1}. */
+    public static DoubleGaugeBuilder jvmCpuRecentUtilization(Meter meter) {
+        return meter.gaugeBuilder(JVM_CPU_RECENT_UTILIZATION.name()).setUnit(JVM_CPU_RECENT_UTILIZATION.unit()).setDescription(JVM_CPU_RECENT_UTILIZATION.brief());
+    }
+
+    /** CPU time used by the process as reported by the JVM. Unit: {@code s}. */
+    public static DoubleCounterBuilder jvmCpuTime(Meter meter) {
+        return meter.counterBuilder(JVM_CPU_TIME.name()).ofDoubles().setUnit(JVM_CPU_TIME.unit()).setDescription(JVM_CPU_TIME.brief());
+    }
+
+    /** Duration of JVM garbage collection actions. Unit: {@code s}. */
+    public static DoubleHistogramBuilder jvmGcDuration(Meter meter) {
+        return meter.histogramBuilder(JVM_GC_DURATION.name()).setUnit(JVM_GC_DURATION.unit()).setDescription(JVM_GC_DURATION.brief());
+    }
+
+    /** Measure of memory committed. Unit: {@code By}. */
+    public static LongUpDownCounterBuilder jvmMemoryCommitted(Meter meter) {
+        return meter.upDownCounterBuilder(JVM_MEMORY_COMMITTED.name()).setUnit(JVM_MEMORY_COMMITTED.unit()).setDescription(JVM_MEMORY_COMMITTED.brief());
+    }
+
+    /** Measure of max obtainable memory. Unit: {@code By}. */
+    public static LongUpDownCounterBuilder jvmMemoryLimit(Meter meter) {
+        return meter.upDownCounterBuilder(JVM_MEMORY_LIMIT.name()).setUnit(JVM_MEMORY_LIMIT.unit()).setDescription(JVM_MEMORY_LIMIT.brief());
+    }
+
+    /** Measure of memory used. Unit: {@code By}. */
+    public static LongUpDownCounterBuilder jvmMemoryUsed(Meter meter) {
+        return meter.upDownCounterBuilder(JVM_MEMORY_USED.name()).setUnit(JVM_MEMORY_USED.unit()).setDescription(JVM_MEMORY_USED.brief());
+    }
+
+    /** Measure of memory used, as measured after the most recent garbage collection event on this pool. Unit: {@code By}. */
+    public static LongUpDownCounterBuilder jvmMemoryUsedAfterLastGc(Meter meter) {
+        return meter.upDownCounterBuilder(JVM_MEMORY_USED_AFTER_LAST_GC.name()).setUnit(JVM_MEMORY_USED_AFTER_LAST_GC.unit()).setDescription(JVM_MEMORY_USED_AFTER_LAST_GC.brief());
+    }
+
+    /** Number of executing platform threads. Unit: {@code {thread}}. */
+    public static LongUpDownCounterBuilder jvmThreadCount(Meter meter) {
+        return meter.upDownCounterBuilder(JVM_THREAD_COUNT.name()).setUnit(JVM_THREAD_COUNT.unit()).setDescription(JVM_THREAD_COUNT.brief());
+    }
+
+    /** Number of changes in how slow the agent finds itself. Unit: {@code {change}}. */
+    public static LongCounterBuilder agentAwarenessChanges(Meter meter) {
+        return meter.counterBuilder(AGENT_AWARENESS_CHANGES.name()).setUnit(AGENT_AWARENESS_CHANGES.unit()).setDescription(AGENT_AWARENESS_CHANGES.brief());
+    }
+
+    /** How slow the agent finds itself, 0 being healthy. Unit: {@code {step}}. */
+    public static LongGaugeBuilder agentAwarenessScore(Meter meter) {
+        return meter.gaugeBuilder(AGENT_AWARENESS_SCORE.name()).ofLongs().setUnit(AGENT_AWARENESS_SCORE.unit()).setDescription(AGENT_AWARENESS_SCORE.brief());
+    }
+
+    /** Number of changes of the stage of the agent's life. Unit: {@code {transition}}. */
+    public static LongCounterBuilder agentTransitions(Meter meter) {
+        return meter.counterBuilder(AGENT_TRANSITIONS.name()).setUnit(AGENT_TRANSITIONS.unit()).setDescription(AGENT_TRANSITIONS.brief());
+    }
+
+    /** Whether the agent is in a trouble, 1, or not, 0; every kind of trouble is told from the start. Unit: {@code {trouble}}. */
+    public static LongGaugeBuilder agentTroubles(Meter meter) {
+        return meter.gaugeBuilder(AGENT_TROUBLES.name()).ofLongs().setUnit(AGENT_TROUBLES.unit()).setDescription(AGENT_TROUBLES.brief());
+    }
+
+    /** Number of times that another agent was noticed to speak with the agent's key. Unit: {@code {agent}}. */
+    public static LongCounterBuilder agentTwins(Meter meter) {
+        return meter.counterBuilder(AGENT_TWINS.name()).setUnit(AGENT_TWINS.unit()).setDescription(AGENT_TWINS.brief());
+    }
+
+    /** Whether the agent is a voter, 1, or not, 0. Unit: {@code {voter}}. */
+    public static LongGaugeBuilder agentVoter(Meter meter) {
+        return meter.gaugeBuilder(AGENT_VOTER.name()).ofLongs().setUnit(AGENT_VOTER.unit()).setDescription(AGENT_VOTER.brief());
+    }
+
+    /** Number of times that the agent's machine slept, its clock was set, or was found to differ from others or to agree again. Unit: {@code {change}}. */
+    public static LongCounterBuilder clockChanges(Meter meter) {
+        return meter.counterBuilder(CLOCK_CHANGES.name()).setUnit(CLOCK_CHANGES.unit()).setDescription(CLOCK_CHANGES.brief());
+    }
+
+    /** How far the agent's clock is ahead of those of the other members, or behind if negative; 0 while it is near them. Unit: {@code s}. */
+    public static DoubleGaugeBuilder clockDifference(Meter meter) {
+        return meter.gaugeBuilder(CLOCK_DIFFERENCE.name()).setUnit(CLOCK_DIFFERENCE.unit()).setDescription(CLOCK_DIFFERENCE.brief());
+    }
+
+    /** Number of contents that the agent asked for and received or gave up on. Unit: {@code {content}}. */
+    public static LongCounterBuilder contentFetches(Meter meter) {
+        return meter.counterBuilder(CONTENT_FETCHES.name()).setUnit(CONTENT_FETCHES.unit()).setDescription(CONTENT_FETCHES.brief());
+    }
+
+    /** Bytes of the contents fetched. Unit: {@code By}. */
+    public static LongCounterBuilder contentIo(Meter meter) {
+        return meter.counterBuilder(CONTENT_IO.name()).setUnit(CONTENT_IO.unit()).setDescription(CONTENT_IO.brief());
+    }
+
+    /** Number of times that a voter was found to have signed two things that exclude each other. Unit: {@code {contradiction}}. */
+    public static LongCounterBuilder decisionContradictions(Meter meter) {
+        return meter.counterBuilder(DECISION_CONTRADICTIONS.name()).setUnit(DECISION_CONTRADICTIONS.unit()).setDescription(DECISION_CONTRADICTIONS.brief());
+    }
+
+    /** Duration of the agreements on a block of results, from the voter's first step. Unit: {@code s}. */
+    public static DoubleHistogramBuilder decisionDuration(Meter meter) {
+        return meter.histogramBuilder(DECISION_DURATION.name()).setUnit(DECISION_DURATION.unit()).setDescription(DECISION_DURATION.brief());
+    }
+
+    /** Number of rounds in which the voters did not agree, as far as the agent took part. Unit: {@code {round}}. */
+    public static LongCounterBuilder decisionFailedRounds(Meter meter) {
+        return meter.counterBuilder(DECISION_FAILED_ROUNDS.name()).setUnit(DECISION_FAILED_ROUNDS.unit()).setDescription(DECISION_FAILED_ROUNDS.brief());
+    }
+
+    /** Number of received messages about decisions that changed nothing. Unit: {@code {message}}. */
+    public static LongCounterBuilder decisionRefusals(Meter meter) {
+        return meter.counterBuilder(DECISION_REFUSALS.name()).setUnit(DECISION_REFUSALS.unit()).setDescription(DECISION_REFUSALS.brief());
+    }
+
+    /** Number of questions of DNS that the agent answered; only told if `dns.bind` is set. Unit: {@code {answer}}. */
+    public static LongCounterBuilder dnsAnswers(Meter meter) {
+        return meter.counterBuilder(DNS_ANSWERS.name()).setUnit(DNS_ANSWERS.unit()).setDescription(DNS_ANSWERS.brief());
+    }
+
+    /** Duration of the elections that the agent won, from its candidacy. Unit: {@code s}. */
+    public static DoubleHistogramBuilder electionDuration(Meter meter) {
+        return meter.histogramBuilder(ELECTION_DURATION.name()).setUnit(ELECTION_DURATION.unit()).setDescription(ELECTION_DURATION.brief());
+    }
+
+    /** Number of steps in elections that the agent took or learnt of. Unit: {@code {step}}. */
+    public static LongCounterBuilder electionSteps(Meter meter) {
+        return meter.counterBuilder(ELECTION_STEPS.name()).setUnit(ELECTION_STEPS.unit()).setDescription(ELECTION_STEPS.brief());
+    }
+
+    /** Number of voters. Unit: {@code {voter}}. */
+    public static LongGaugeBuilder epochVoters(Meter meter) {
+        return meter.gaugeBuilder(EPOCH_VOTERS.name()).ofLongs().setUnit(EPOCH_VOTERS.unit()).setDescription(EPOCH_VOTERS.brief());
+    }
+
+    /** Number of exchanges that the agent answered. Unit: {@code {exchange}}. */
+    public static LongCounterBuilder gossipAnswers(Meter meter) {
+        return meter.counterBuilder(GOSSIP_ANSWERS.name()).setUnit(GOSSIP_ANSWERS.unit()).setDescription(GOSSIP_ANSWERS.brief());
+    }
+
+    /** Number of peers contacted in gossip rounds. Unit: {@code {contact}}. */
+    public static LongCounterBuilder gossipContacts(Meter meter) {
+        return meter.counterBuilder(GOSSIP_CONTACTS.name()).setUnit(GOSSIP_CONTACTS.unit()).setDescription(GOSSIP_CONTACTS.brief());
+    }
+
+    /** Duration of the exchanges that the agent opened, from its digest to the peer's answer. Unit: {@code s}. */
+    public static DoubleHistogramBuilder gossipExchangeDuration(Meter meter) {
+        return meter.histogramBuilder(GOSSIP_EXCHANGE_DURATION.name()).setUnit(GOSSIP_EXCHANGE_DURATION.unit()).setDescription(GOSSIP_EXCHANGE_DURATION.brief());
+    }
+
+    /** Number of exchanges that the agent opened. Unit: {@code {exchange}}. */
+    public static LongCounterBuilder gossipExchanges(Meter meter) {
+        return meter.counterBuilder(GOSSIP_EXCHANGES.name()).setUnit(GOSSIP_EXCHANGES.unit()).setDescription(GOSSIP_EXCHANGES.brief());
+    }
+
+    /** Number of entries passed on in gossip rounds. Unit: {@code {entry}}. */
+    public static LongCounterBuilder gossipNews(Meter meter) {
+        return meter.counterBuilder(GOSSIP_NEWS.name()).setUnit(GOSSIP_NEWS.unit()).setDescription(GOSSIP_NEWS.brief());
+    }
+
+    /** Time from the writing of an entry, by its version, to its application at this agent. Unit: {@code s}. */
+    public static DoubleHistogramBuilder gossipPropagationDelay(Meter meter) {
+        return meter.histogramBuilder(GOSSIP_PROPAGATION_DELAY.name()).setUnit(GOSSIP_PROPAGATION_DELAY.unit()).setDescription(GOSSIP_PROPAGATION_DELAY.brief());
+    }
+
+    /** Number of agents that an applied entry passed since its writer. Unit: {@code {hop}}. */
+    public static LongHistogramBuilder gossipPropagationHops(Meter meter) {
+        return meter.histogramBuilder(GOSSIP_PROPAGATION_HOPS.name()).ofLongs().setUnit(GOSSIP_PROPAGATION_HOPS.unit()).setDescription(GOSSIP_PROPAGATION_HOPS.brief());
+    }
+
+    /** Number of descents of the Merkle tries begun to find what differs from a peer. Unit: {@code {repair}}. */
+    public static LongCounterBuilder gossipRepairs(Meter meter) {
+        return meter.counterBuilder(GOSSIP_REPAIRS.name()).setUnit(GOSSIP_REPAIRS.unit()).setDescription(GOSSIP_REPAIRS.brief());
+    }
+
+    /** Number of gossip rounds begun. Unit: {@code {round}}. */
+    public static LongCounterBuilder gossipRounds(Meter meter) {
+        return meter.counterBuilder(GOSSIP_ROUNDS.name()).setUnit(GOSSIP_ROUNDS.unit()).setDescription(GOSSIP_ROUNDS.brief());
+    }
+
+    /** Number of leaders with a valid lease that the agent knows in its group, 0 or 1. Unit: {@code {leader}}. */
+    public static LongGaugeBuilder groupLeaders(Meter meter) {
+        return meter.gaugeBuilder(GROUP_LEADERS.name()).ofLongs().setUnit(GROUP_LEADERS.unit()).setDescription(GROUP_LEADERS.brief());
+    }
+
+    /** Number of commands that the agent's handlers were to run; only told if it has handlers. Unit: {@code {run}}. */
+    public static LongCounterBuilder handlerRuns(Meter meter) {
+        return meter.counterBuilder(HANDLER_RUNS.name()).setUnit(HANDLER_RUNS.unit()).setDescription(HANDLER_RUNS.brief());
+    }
+
+    /** Number of changes of the tree that the agent made or learnt of. Unit: {@code {change}}. */
+    public static LongCounterBuilder hierarchyChanges(Meter meter) {
+        return meter.counterBuilder(HIERARCHY_CHANGES.name()).setUnit(HIERARCHY_CHANGES.unit()).setDescription(HIERARCHY_CHANGES.brief());
+    }
+
+    /** Number of times that the agent had the swarm counted. Unit: {@code {count}}. */
+    public static LongCounterBuilder hierarchyCounts(Meter meter) {
+        return meter.counterBuilder(HIERARCHY_COUNTS.name()).setUnit(HIERARCHY_COUNTS.unit()).setDescription(HIERARCHY_COUNTS.brief());
+    }
+
+    /** Number of received messages of the hierarchy that changed nothing. Unit: {@code {message}}. */
+    public static LongCounterBuilder hierarchyRefusals(Meter meter) {
+        return meter.counterBuilder(HIERARCHY_REFUSALS.name()).setUnit(HIERARCHY_REFUSALS.unit()).setDescription(HIERARCHY_REFUSALS.brief());
+    }
+
+    /** Number of times that the agent stepped down as a leader. Unit: {@code {resignation}}. */
+    public static LongCounterBuilder leaderResignations(Meter meter) {
+        return meter.counterBuilder(LEADER_RESIGNATIONS.name()).setUnit(LEADER_RESIGNATIONS.unit()).setDescription(LEADER_RESIGNATIONS.brief());
+    }
+
+    /** The term in which the agent leads a group; told only while it does. Unit: {@code {term}}. */
+    public static LongGaugeBuilder leaderTerm(Meter meter) {
+        return meter.gaugeBuilder(LEADER_TERM.name()).ofLongs().setUnit(LEADER_TERM.unit()).setDescription(LEADER_TERM.brief());
+    }
+
+    /** The last entry of the log that the replica has applied. Unit: {@code {entry}}. */
+    public static LongGaugeBuilder ledgerAppliedIndex(Meter meter) {
+        return meter.gaugeBuilder(LEDGER_APPLIED_INDEX.name()).ofLongs().setUnit(LEDGER_APPLIED_INDEX.unit()).setDescription(LEDGER_APPLIED_INDEX.brief());
+    }
+
+    /** Duration of the replication of a batch, at its leader. Unit: {@code s}. */
+    public static DoubleHistogramBuilder ledgerCommitDuration(Meter meter) {
+        return meter.histogramBuilder(LEDGER_COMMIT_DURATION.name()).setUnit(LEDGER_COMMIT_DURATION.unit()).setDescription(LEDGER_COMMIT_DURATION.brief());
+    }
+
+    /** The last entry of the log that the replica knows to be committed. Unit: {@code {entry}}. */
+    public static LongGaugeBuilder ledgerCommitIndex(Meter meter) {
+        return meter.gaugeBuilder(LEDGER_COMMIT_INDEX.name()).ofLongs().setUnit(LEDGER_COMMIT_INDEX.unit()).setDescription(LEDGER_COMMIT_INDEX.brief());
+    }
+
+    /** Whether the agent leads the shard, 1, or only holds a replica, 0. Unit: {@code {leader}}. */
+    public static LongGaugeBuilder ledgerLeader(Meter meter) {
+        return meter.gaugeBuilder(LEDGER_LEADER.name()).ofLongs().setUnit(LEDGER_LEADER.unit()).setDescription(LEDGER_LEADER.brief());
+    }
+
+    /** Number of new leaders that the replica learnt of. Unit: {@code {change}}. */
+    public static LongCounterBuilder ledgerLeaderChanges(Meter meter) {
+        return meter.counterBuilder(LEDGER_LEADER_CHANGES.name()).setUnit(LEDGER_LEADER_CHANGES.unit()).setDescription(LEDGER_LEADER_CHANGES.brief());
+    }
+
+    /** Number of replicas that the agent, as the leader, gave to another agent. Unit: {@code {replica}}. */
+    public static LongCounterBuilder ledgerMoves(Meter meter) {
+        return meter.counterBuilder(LEDGER_MOVES.name()).setUnit(LEDGER_MOVES.unit()).setDescription(LEDGER_MOVES.brief());
+    }
+
+    /** Number of transactions across shards that have not ended at the replica. Unit: {@code {transaction}}. */
+    public static LongGaugeBuilder ledgerOpenTransactions(Meter meter) {
+        return meter.gaugeBuilder(LEDGER_OPEN_TRANSACTIONS.name()).ofLongs().setUnit(LEDGER_OPEN_TRANSACTIONS.unit()).setDescription(LEDGER_OPEN_TRANSACTIONS.brief());
+    }
+
+    /** Duration of requests to the ledger at the agent that was asked, except those that take a lock. Unit: {@code s}. */
+    public static DoubleHistogramBuilder ledgerRequestDuration(Meter meter) {
+        return meter.histogramBuilder(LEDGER_REQUEST_DURATION.name()).setUnit(LEDGER_REQUEST_DURATION.unit()).setDescription(LEDGER_REQUEST_DURATION.brief());
+    }
+
+    /** Number of open sessions that the replica holds. Unit: {@code {session}}. */
+    public static LongGaugeBuilder ledgerSessions(Meter meter) {
+        return meter.gaugeBuilder(LEDGER_SESSIONS.name()).ofLongs().setUnit(LEDGER_SESSIONS.unit()).setDescription(LEDGER_SESSIONS.brief());
+    }
+
+    /** Size of the replica's last snapshot. Unit: {@code By}. */
+    public static LongGaugeBuilder ledgerSnapshotSize(Meter meter) {
+        return meter.gaugeBuilder(LEDGER_SNAPSHOT_SIZE.name()).ofLongs().setUnit(LEDGER_SNAPSHOT_SIZE.unit()).setDescription(LEDGER_SNAPSHOT_SIZE.brief());
+    }
+
+    /** The Raft term of the agent's replica. Unit: {@code {term}}. */
+    public static LongGaugeBuilder ledgerTerm(Meter meter) {
+        return meter.gaugeBuilder(LEDGER_TERM.name()).ofLongs().setUnit(LEDGER_TERM.unit()).setDescription(LEDGER_TERM.brief());
+    }
+
+    /** Whether the agent's ledger is in a trouble, 1, or not, 0. Unit: {@code {trouble}}. */
+    public static LongGaugeBuilder ledgerTroubles(Meter meter) {
+        return meter.gaugeBuilder(LEDGER_TROUBLES.name()).ofLongs().setUnit(LEDGER_TROUBLES.unit()).setDescription(LEDGER_TROUBLES.brief());
+    }
+
+    /** Bytes that the replica holds. Unit: {@code By}. */
+    public static LongGaugeBuilder ledgerUsage(Meter meter) {
+        return meter.gaugeBuilder(LEDGER_USAGE.name()).ofLongs().setUnit(LEDGER_USAGE.unit()).setDescription(LEDGER_USAGE.brief());
+    }
+
+    /** Each dead member, told by its group's leader and by the three live members with the least ids; at most ten. Unit: {@code {member}}. */
+    public static LongGaugeBuilder memberDead(Meter meter) {
+        return meter.gaugeBuilder(MEMBER_DEAD.name()).ofLongs().setUnit(MEMBER_DEAD.unit()).setDescription(MEMBER_DEAD.brief());
+    }
+
+    /** Number of changes in what is believed of members. Unit: {@code {change}}. */
+    public static LongCounterBuilder membershipChanges(Meter meter) {
+        return meter.counterBuilder(MEMBERSHIP_CHANGES.name()).setUnit(MEMBERSHIP_CHANGES.unit()).setDescription(MEMBERSHIP_CHANGES.brief());
+    }
+
+    /** Number of claims against the agent that it refuted. Unit: {@code {refutation}}. */
+    public static LongCounterBuilder membershipRefutations(Meter meter) {
+        return meter.counterBuilder(MEMBERSHIP_REFUTATIONS.name()).setUnit(MEMBERSHIP_REFUTATIONS.unit()).setDescription(MEMBERSHIP_REFUTATIONS.brief());
+    }
+
+    /** Number of members forgotten after they had been gone for long. Unit: {@code {member}}. */
+    public static LongCounterBuilder membershipRemovals(Meter meter) {
+        return meter.counterBuilder(MEMBERSHIP_REMOVALS.name()).setUnit(MEMBERSHIP_REMOVALS.unit()).setDescription(MEMBERSHIP_REMOVALS.brief());
+    }
+
+    /** Number of members that the agent knows, itself included. Unit: {@code {member}}. */
+    public static LongUpDownCounterBuilder membershipSize(Meter meter) {
+        return meter.upDownCounterBuilder(MEMBERSHIP_SIZE.name()).setUnit(MEMBERSHIP_SIZE.unit()).setDescription(MEMBERSHIP_SIZE.brief());
+    }
+
+    /** Number of entries given up on for one receiver since nobody answered or there was no room. Unit: {@code {entry}}. */
+    public static LongCounterBuilder multicastAbandonments(Meter meter) {
+        return meter.counterBuilder(MULTICAST_ABANDONMENTS.name()).setUnit(MULTICAST_ABANDONMENTS.unit()).setDescription(MULTICAST_ABANDONMENTS.brief());
+    }
+
+    /** Number of offers of new entries to mates. Unit: {@code {offer}}. */
+    public static LongCounterBuilder multicastAnnouncements(Meter meter) {
+        return meter.counterBuilder(MULTICAST_ANNOUNCEMENTS.name()).setUnit(MULTICAST_ANNOUNCEMENTS.unit()).setDescription(MULTICAST_ANNOUNCEMENTS.brief());
+    }
+
+    /** Number of entries that the agent was to carry on. Unit: {@code {entry}}. */
+    public static LongCounterBuilder multicastEntries(Meter meter) {
+        return meter.counterBuilder(MULTICAST_ENTRIES.name()).setUnit(MULTICAST_ENTRIES.unit()).setDescription(MULTICAST_ENTRIES.brief());
+    }
+
+    /** Number of received datagrams that have the agent carry entries on. Unit: {@code {datagram}}. */
+    public static LongCounterBuilder multicastJobs(Meter meter) {
+        return meter.counterBuilder(MULTICAST_JOBS.name()).setUnit(MULTICAST_JOBS.unit()).setDescription(MULTICAST_JOBS.brief());
+    }
+
+    /** Number of datagrams sent or received. Unit: {@code {datagram}}. */
+    public static LongCounterBuilder networkDatagrams(Meter meter) {
+        return meter.counterBuilder(NETWORK_DATAGRAMS.name()).setUnit(NETWORK_DATAGRAMS.unit()).setDescription(NETWORK_DATAGRAMS.brief());
+    }
+
+    /** Bytes of the datagrams sent or received. Unit: {@code By}. */
+    public static LongCounterBuilder networkIo(Meter meter) {
+        return meter.counterBuilder(NETWORK_IO.name()).setUnit(NETWORK_IO.unit()).setDescription(NETWORK_IO.brief());
+    }
+
+    /** Number of datagrams left unsent to keep the agent's bound. Unit: {@code {datagram}}. */
+    public static LongCounterBuilder networkThrottles(Meter meter) {
+        return meter.counterBuilder(NETWORK_THROTTLES.name()).setUnit(NETWORK_THROTTLES.unit()).setDescription(NETWORK_THROTTLES.brief());
+    }
+
+    /** For how long the agent still has a passport, or 0 if it has none that is valid; only told if `security.passport` is set. Unit: {@code s}. */
+    public static LongGaugeBuilder passportRemaining(Meter meter) {
+        return meter.gaugeBuilder(PASSPORT_REMAINING.name()).ofLongs().setUnit(PASSPORT_REMAINING.unit()).setDescription(PASSPORT_REMAINING.brief());
+    }
+
+    /** Duration of the probes of the failure detector. Unit: {@code s}. */
+    public static DoubleHistogramBuilder probeDuration(Meter meter) {
+        return meter.histogramBuilder(PROBE_DURATION.name()).setUnit(PROBE_DURATION.unit()).setDescription(PROBE_DURATION.brief());
+    }
+
+    /** Number of probes of the failure detector that are over. Unit: {@code {probe}}. */
+    public static LongCounterBuilder probes(Meter meter) {
+        return meter.counterBuilder(PROBES.name()).setUnit(PROBES.unit()).setDescription(PROBES.brief());
+    }
+
+    /** Number of questions without a result that the agent knows. Unit: {@code {question}}. */
+    public static LongGaugeBuilder questionOpen(Meter meter) {
+        return meter.gaugeBuilder(QUESTION_OPEN.name()).ofLongs().setUnit(QUESTION_OPEN.unit()).setDescription(QUESTION_OPEN.brief());
+    }
+
+    /** Number of questions that ended. Unit: {@code {question}}. */
+    public static LongCounterBuilder questionResults(Meter meter) {
+        return meter.counterBuilder(QUESTION_RESULTS.name()).setUnit(QUESTION_RESULTS.unit()).setDescription(QUESTION_RESULTS.brief());
+    }
+
+    /** Number of questions that the agent answered as a voter. Unit: {@code {question}}. */
+    public static LongCounterBuilder questionVotes(Meter meter) {
+        return meter.counterBuilder(QUESTION_VOTES.name()).setUnit(QUESTION_VOTES.unit()).setDescription(QUESTION_VOTES.brief());
+    }
+
+    /** Number of services beside the agent; only told if it has any. Unit: {@code {service}}. */
+    public static LongGaugeBuilder serviceInstances(Meter meter) {
+        return meter.gaugeBuilder(SERVICE_INSTANCES.name()).ofLongs().setUnit(SERVICE_INSTANCES.unit()).setDescription(SERVICE_INSTANCES.brief());
+    }
+
+    /** Number of tombstones dropped. Unit: {@code {tombstone}}. */
+    public static LongCounterBuilder stateCollected(Meter meter) {
+        return meter.counterBuilder(STATE_COLLECTED.name()).setUnit(STATE_COLLECTED.unit()).setDescription(STATE_COLLECTED.brief());
+    }
+
+    /** Number of collections of tombstones. Unit: {@code {collection}}. */
+    public static LongCounterBuilder stateCollections(Meter meter) {
+        return meter.counterBuilder(STATE_COLLECTIONS.name()).setUnit(STATE_COLLECTIONS.unit()).setDescription(STATE_COLLECTIONS.brief());
+    }
+
+    /** Number of received entries. Unit: {@code {entry}}. */
+    public static LongCounterBuilder stateMerges(Meter meter) {
+        return meter.counterBuilder(STATE_MERGES.name()).setUnit(STATE_MERGES.unit()).setDescription(STATE_MERGES.brief());
+    }
+
+    /** Number of entries in the replicated state, tombstones included. Unit: {@code {entry}}. */
+    public static LongUpDownCounterBuilder stateSize(Meter meter) {
+        return meter.upDownCounterBuilder(STATE_SIZE.name()).setUnit(STATE_SIZE.unit()).setDescription(STATE_SIZE.brief());
+    }
+
+    /** Bytes of the entries in the replicated state. Unit: {@code By}. */
+    public static LongUpDownCounterBuilder stateUsage(Meter meter) {
+        return meter.upDownCounterBuilder(STATE_USAGE.name()).setUnit(STATE_USAGE.unit()).setDescription(STATE_USAGE.brief());
+    }
+
+    /** Number of writes asked for by the agent's application. Unit: {@code {entry}}. */
+    public static LongCounterBuilder stateWrites(Meter meter) {
+        return meter.counterBuilder(STATE_WRITES.name()).setUnit(STATE_WRITES.unit()).setDescription(STATE_WRITES.brief());
+    }
+
+    /** Number of patterns that agents of the swarm make together, as the agent sees it; only told of kinds that there are. Unit: {@code {pattern}}. */
+    public static LongGaugeBuilder swarmPatterns(Meter meter) {
+        return meter.gaugeBuilder(SWARM_PATTERNS.name()).ofLongs().setUnit(SWARM_PATTERNS.unit()).setDescription(SWARM_PATTERNS.brief());
+    }
+
+    /** Number of trace contexts that came with an entry that was news or with a write. Unit: {@code {context}}. */
+    public static LongCounterBuilder traceContexts(Meter meter) {
+        return meter.counterBuilder(TRACE_CONTEXTS.name()).setUnit(TRACE_CONTEXTS.unit()).setDescription(TRACE_CONTEXTS.brief());
+    }
+
+    /** Number of received datagrams that are not of this protocol. Unit: {@code {datagram}}. */
+    public static LongCounterBuilder wireRefusals(Meter meter) {
+        return meter.counterBuilder(WIRE_REFUSALS.name()).setUnit(WIRE_REFUSALS.unit()).setDescription(WIRE_REFUSALS.brief());
+    }
+
+    /** The number of log records for which the export has finished, either successful or failed. Unit: {@code {log_record}}. */
+    public static LongCounterBuilder otelSdkExporterLogExported(Meter meter) {
+        return meter.counterBuilder(OTEL_SDK_EXPORTER_LOG_EXPORTED.name()).setUnit(OTEL_SDK_EXPORTER_LOG_EXPORTED.unit()).setDescription(OTEL_SDK_EXPORTER_LOG_EXPORTED.brief());
+    }
+
+    /** The number of log records which were passed to the exporter, but that have not been exported yet (neither successful, nor failed). Unit: {@code {log_record}}. */
+    public static LongUpDownCounterBuilder otelSdkExporterLogInflight(Meter meter) {
+        return meter.upDownCounterBuilder(OTEL_SDK_EXPORTER_LOG_INFLIGHT.name()).setUnit(OTEL_SDK_EXPORTER_LOG_INFLIGHT.unit()).setDescription(OTEL_SDK_EXPORTER_LOG_INFLIGHT.brief());
+    }
+
+    /** The number of metric data points for which the export has finished, either successful or failed. Unit: {@code {data_point}}. */
+    public static LongCounterBuilder otelSdkExporterMetricDataPointExported(Meter meter) {
+        return meter.counterBuilder(OTEL_SDK_EXPORTER_METRIC_DATA_POINT_EXPORTED.name()).setUnit(OTEL_SDK_EXPORTER_METRIC_DATA_POINT_EXPORTED.unit()).setDescription(OTEL_SDK_EXPORTER_METRIC_DATA_POINT_EXPORTED.brief());
+    }
+
+    /** The number of metric data points which were passed to the exporter, but that have not been exported yet (neither successful, nor failed). Unit: {@code {data_point}}. */
+    public static LongUpDownCounterBuilder otelSdkExporterMetricDataPointInflight(Meter meter) {
+        return meter.upDownCounterBuilder(OTEL_SDK_EXPORTER_METRIC_DATA_POINT_INFLIGHT.name()).setUnit(OTEL_SDK_EXPORTER_METRIC_DATA_POINT_INFLIGHT.unit()).setDescription(OTEL_SDK_EXPORTER_METRIC_DATA_POINT_INFLIGHT.brief());
+    }
+
+    /** The duration of exporting a batch of telemetry records. Unit: {@code s}. */
+    public static DoubleHistogramBuilder otelSdkExporterOperationDuration(Meter meter) {
+        return meter.histogramBuilder(OTEL_SDK_EXPORTER_OPERATION_DURATION.name()).setUnit(OTEL_SDK_EXPORTER_OPERATION_DURATION.unit()).setDescription(OTEL_SDK_EXPORTER_OPERATION_DURATION.brief());
+    }
+
+    /** The number of spans for which the export has finished, either successful or failed. Unit: {@code {span}}. */
+    public static LongCounterBuilder otelSdkExporterSpanExported(Meter meter) {
+        return meter.counterBuilder(OTEL_SDK_EXPORTER_SPAN_EXPORTED.name()).setUnit(OTEL_SDK_EXPORTER_SPAN_EXPORTED.unit()).setDescription(OTEL_SDK_EXPORTER_SPAN_EXPORTED.brief());
+    }
+
+    /** The number of spans which were passed to the exporter, but that have not been exported yet (neither successful, nor failed). Unit: {@code {span}}. */
+    public static LongUpDownCounterBuilder otelSdkExporterSpanInflight(Meter meter) {
+        return meter.upDownCounterBuilder(OTEL_SDK_EXPORTER_SPAN_INFLIGHT.name()).setUnit(OTEL_SDK_EXPORTER_SPAN_INFLIGHT.unit()).setDescription(OTEL_SDK_EXPORTER_SPAN_INFLIGHT.brief());
+    }
+
+    /** The number of logs submitted to enabled SDK Loggers. Unit: {@code {log_record}}. */
+    public static LongCounterBuilder otelSdkLogCreated(Meter meter) {
+        return meter.counterBuilder(OTEL_SDK_LOG_CREATED.name()).setUnit(OTEL_SDK_LOG_CREATED.unit()).setDescription(OTEL_SDK_LOG_CREATED.brief());
+    }
+
+    /** The duration of the collect operation of the metric reader. Unit: {@code s}. */
+    public static DoubleHistogramBuilder otelSdkMetricReaderCollectionDuration(Meter meter) {
+        return meter.histogramBuilder(OTEL_SDK_METRIC_READER_COLLECTION_DURATION.name()).setUnit(OTEL_SDK_METRIC_READER_COLLECTION_DURATION.unit()).setDescription(OTEL_SDK_METRIC_READER_COLLECTION_DURATION.brief());
+    }
+
+    /** The number of log records for which the processing has finished, either successful or failed. Unit: {@code {log_record}}. */
+    public static LongCounterBuilder otelSdkProcessorLogProcessed(Meter meter) {
+        return meter.counterBuilder(OTEL_SDK_PROCESSOR_LOG_PROCESSED.name()).setUnit(OTEL_SDK_PROCESSOR_LOG_PROCESSED.unit()).setDescription(OTEL_SDK_PROCESSOR_LOG_PROCESSED.brief());
+    }
+
+    /** The maximum number of log records the queue of a given instance of an SDK Log Record processor can hold. Unit: {@code {log_record}}. */
+    public static LongUpDownCounterBuilder otelSdkProcessorLogQueueCapacity(Meter meter) {
+        return meter.upDownCounterBuilder(OTEL_SDK_PROCESSOR_LOG_QUEUE_CAPACITY.name()).setUnit(OTEL_SDK_PROCESSOR_LOG_QUEUE_CAPACITY.unit()).setDescription(OTEL_SDK_PROCESSOR_LOG_QUEUE_CAPACITY.brief());
+    }
+
+    /** The number of log records in the queue of a given instance of an SDK log processor. Unit: {@code {log_record}}. */
+    public static LongUpDownCounterBuilder otelSdkProcessorLogQueueSize(Meter meter) {
+        return meter.upDownCounterBuilder(OTEL_SDK_PROCESSOR_LOG_QUEUE_SIZE.name()).setUnit(OTEL_SDK_PROCESSOR_LOG_QUEUE_SIZE.unit()).setDescription(OTEL_SDK_PROCESSOR_LOG_QUEUE_SIZE.brief());
+    }
+
+    /** The number of spans for which the processing has finished, either successful or failed. Unit: {@code {span}}. */
+    public static LongCounterBuilder otelSdkProcessorSpanProcessed(Meter meter) {
+        return meter.counterBuilder(OTEL_SDK_PROCESSOR_SPAN_PROCESSED.name()).setUnit(OTEL_SDK_PROCESSOR_SPAN_PROCESSED.unit()).setDescription(OTEL_SDK_PROCESSOR_SPAN_PROCESSED.brief());
+    }
+
+    /** The maximum number of spans the queue of a given instance of an SDK span processor can hold. Unit: {@code {span}}. */
+    public static LongUpDownCounterBuilder otelSdkProcessorSpanQueueCapacity(Meter meter) {
+        return meter.upDownCounterBuilder(OTEL_SDK_PROCESSOR_SPAN_QUEUE_CAPACITY.name()).setUnit(OTEL_SDK_PROCESSOR_SPAN_QUEUE_CAPACITY.unit()).setDescription(OTEL_SDK_PROCESSOR_SPAN_QUEUE_CAPACITY.brief());
+    }
+
+    /** The number of spans in the queue of a given instance of an SDK span processor. Unit: {@code {span}}. */
+    public static LongUpDownCounterBuilder otelSdkProcessorSpanQueueSize(Meter meter) {
+        return meter.upDownCounterBuilder(OTEL_SDK_PROCESSOR_SPAN_QUEUE_SIZE.name()).setUnit(OTEL_SDK_PROCESSOR_SPAN_QUEUE_SIZE.unit()).setDescription(OTEL_SDK_PROCESSOR_SPAN_QUEUE_SIZE.brief());
+    }
+
+    /** The number of created spans with `recording=true` for which the end operation has not been called yet. Unit: {@code {span}}. */
+    public static LongUpDownCounterBuilder otelSdkSpanLive(Meter meter) {
+        return meter.upDownCounterBuilder(OTEL_SDK_SPAN_LIVE.name()).setUnit(OTEL_SDK_SPAN_LIVE.unit()).setDescription(OTEL_SDK_SPAN_LIVE.brief());
+    }
+
+    /** The number of created spans. Unit: {@code {span}}. */
+    public static LongCounterBuilder otelSdkSpanStarted(Meter meter) {
+        return meter.counterBuilder(OTEL_SDK_SPAN_STARTED.name()).setUnit(OTEL_SDK_SPAN_STARTED.unit()).setDescription(OTEL_SDK_SPAN_STARTED.brief());
+    }
+}
