@@ -66,6 +66,10 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
 
+    <lint>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/(target/generated-|signals/generated/).*</lint>
+    <!-- A build without the linter has its own folders, or the next full build would take its classes for checked. -->
+    <classes>classes</classes>
+
     <!-- What a test JVM gets: two cores and 24 GB are assumed, shared with other work. -->
     <test.forks>1</test.forks>
     <test.heap>3g</test.heap>
@@ -73,6 +77,7 @@
     <test.compiler>-XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -XX:Tier3DelayOn=1 -XX:Tier3DelayOff=0</test.compiler>
     <test.groups/>
     <test.groups.excluded>campaign</test.groups.excluded>
+    <test.tries>1000</test.tries>
     <!-- Whether tests check the pages that are made from the code, or write them. -->
     <manual>check</manual>
     <!-- JaCoCo puts its agent here. -->
@@ -356,19 +361,12 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
-    </dependency>
   </dependencies>
 
   <build>
     <defaultGoal>verify</defaultGoal>
+    <outputDirectory>${project.build.directory}/${classes}</outputDirectory>
+    <testOutputDirectory>${project.build.directory}/test-${classes}</testOutputDirectory>
 
     <plugins>
       <plugin>
@@ -515,7 +513,7 @@
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/(target/generated-|signals/generated/).*</arg>
+              <arg>${lint}</arg>
               <!-- A compiler lives for seconds: the JVM's second compiler would cost more than it saves. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
@@ -566,6 +564,7 @@
             <properties>
               <configurationParameters>
                 jqwik.database = target/jqwik-database
+                jqwik.tries.default = ${test.tries}
                 jqwik.reporting.onlyfailures = true
               </configurationParameters>
             </properties>
@@ -628,6 +627,77 @@
   </build>
 
   <profiles>
+    <!-- Test dependencies are in this profile, here and in the modules, so that a build without tests does not fetch them. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>net.jqwik</groupId>
+          <artifactId>jqwik</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+
+    <!-- `mvn -Pquick test`: no linter, fewer tries of each property, and no test that is tagged "slow". -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <lint>-proc:none</lint>
+        <classes>quick-classes</classes>
+        <test.tries>100</test.tries>
+        <test.groups.excluded>campaign,slow</test.groups.excluded>
+      </properties>
+    </profile>
+
+    <!-- How the launcher builds, with Maven on a JDK 25: one compiler for all modules, and no linter. -->
+    <profile>
+      <id>plain</id>
+      <activation>
+        <property>
+          <name>lint.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <classes>plain-classes</classes>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>an-installed-JDK-25-or-newer-is-needed</id>
+                <configuration>
+                  <useJdk>IfMatch</useJdk>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>false</fork>
+              <proc>none</proc>
+              <compilerArgs combine.self="override"/>
+              <annotationProcessorPaths combine.self="override"/>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- Spotless formats in Maven's own JVM, which must therefore understand the sources. -->
     <profile>
       <id>format</id>

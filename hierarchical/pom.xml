@@ -20,17 +20,6 @@
       <groupId>io.murmur</groupId>
       <artifactId>murmur-protocol</artifactId>
     </dependency>
-
-    <dependency>
-      <groupId>io.murmur</groupId>
-      <artifactId>murmur-protocol</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-    </dependency>
   </dependencies>
 
   <build>
@@ -65,4 +54,27 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-protocol</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

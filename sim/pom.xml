@@ -62,27 +62,6 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
     </dependency>
-
-    <dependency>
-      <groupId>io.murmur</groupId>
-      <artifactId>murmur-protocol</artifactId>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>io.murmur</groupId>
-      <artifactId>murmur-telemetry-schema</artifactId>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>io.murmur</groupId>
-      <artifactId>murmur-schema-check</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-sdk-testing</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -122,4 +101,37 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-protocol</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-telemetry-schema</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-schema-check</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.opentelemetry</groupId>
+          <artifactId>opentelemetry-sdk-testing</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -32,18 +32,6 @@
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
-
-    <dependency>
-      <groupId>io.murmur</groupId>
-      <artifactId>murmur-protocol</artifactId>
-      <type>test-jar</type>
-    </dependency>
-    <!-- Knows which metrics are basic, for the page of all settings. -->
-    <dependency>
-      <groupId>io.murmur</groupId>
-      <artifactId>murmur-schema-check</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -74,4 +62,28 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-protocol</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <!-- Knows which metrics are basic, for the page of all settings. -->
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-schema-check</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -125,45 +125,6 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
     </dependency>
-
-    <dependency>
-      <groupId>io.murmur</groupId>
-      <artifactId>murmur-protocol</artifactId>
-      <type>test-jar</type>
-    </dependency>
-    <!-- Checks what agents really tell. -->
-    <dependency>
-      <groupId>io.murmur</groupId>
-      <artifactId>murmur-schema-check</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.murmur</groupId>
-      <artifactId>murmur-schema-tools</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>io.opentelemetry</groupId>
-          <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- Checks answers of the API against docs/openapi.yaml. -->
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry.proto</groupId>
-      <artifactId>opentelemetry-proto</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry</groupId>
-      <artifactId>opentelemetry-sdk-testing</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -206,6 +167,54 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-protocol</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <!-- Checks what agents really tell. -->
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-schema-check</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.murmur</groupId>
+          <artifactId>murmur-schema-tools</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>io.opentelemetry</groupId>
+              <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <!-- Checks answers of the API against docs/openapi.yaml. -->
+        <dependency>
+          <groupId>com.networknt</groupId>
+          <artifactId>json-schema-validator</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.opentelemetry.proto</groupId>
+          <artifactId>opentelemetry-proto</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.opentelemetry</groupId>
+          <artifactId>opentelemetry-sdk-testing</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Long tests measure, so each has the machine to itself. -->
     <profile>
       <id>campaign</id>
