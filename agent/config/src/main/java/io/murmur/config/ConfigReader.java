@@ -23,8 +23,8 @@ public final class ConfigReader {
     public static final String PREFIX = "MURMUR_";
 
     /** Variables of the launcher and of the command line. */
-    private static final List<String> OTHERS =
-            List.of("MURMUR_JAVA_OPTS", "MURMUR_API", "MURMUR_TOKEN", "MURMUR_CA", "MURMUR_LOCK_TOKEN");
+    private static final List<String> OTHERS = List.of(
+            "MURMUR_JAVA_OPTS", "MURMUR_API", "MURMUR_TOKEN", "MURMUR_CA", "MURMUR_LOCK_TOKEN", CallerLocale.SAVED);
 
     /**
      * Matches variables that Kubernetes sets for every Service, and Docker for a linked container. If one is called {@code

@@ -237,6 +237,6 @@ final class AgentCommand implements Callable<Integer> {
     }
 
     private static Failure wrong(Exception why) {
-        return new Failure(Failure.MISUSE, "the configuration is wrong\n" + why.getMessage());
+        return Failure.ofConfiguration(String.valueOf(why.getMessage()));
     }
 }

@@ -64,7 +64,11 @@ final class AgentProcess {
             }
         }
         supervisor.ready();
-        out.println("murmur " + sidecar.node() + places(sidecar, config.api()));
+        try {
+            out.println("murmur " + sidecar.node() + places(sidecar, config.api()));
+        } catch (OutputException e) {
+            LOG.log(Logger.Level.WARNING, "cannot write to standard output: {0}", e.getMessage());
+        }
         new CountDownLatch(1).await();
     }
 

@@ -85,8 +85,8 @@ abstract class ApiCommand implements Callable<Integer> {
         return json;
     }
 
-    PrintWriter out() {
-        return spec.commandLine().getOut();
+    Output out() {
+        return (Output) spec.commandLine().getOut();
     }
 
     /** Prints an answer as JSON, or for people. */

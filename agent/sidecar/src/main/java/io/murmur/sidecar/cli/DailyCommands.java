@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * command than these take to run. So they read the usual words themselves, and leave all others to it.
  */
 final class DailyCommands {
-    private final PrintWriter out;
+    private final Output out;
     private final PrintWriter err;
 
-    DailyCommands(PrintWriter out, PrintWriter err) {
+    DailyCommands(Output out, PrintWriter err) {
         this.out = out;
         this.err = err;
     }
@@ -35,16 +35,15 @@ final class DailyCommands {
         };
     }
 
-    private @Nullable Integer get(@Nullable UsualWords words) throws IOException {
+    private @Nullable Integer get(@Nullable UsualWords words) {
         if (words == null || words.operands().size() != 1) {
             return null;
         }
         byte[] value = client(words).bytes(Client.entry(words.operands().getFirst()));
         if (words.has("--raw")) {
-            System.out.write(value);
-            System.out.flush();
+            out.printRaw(value);
         } else {
-            out.println(Documents.forPeople(value));
+            out.printValue(value);
         }
         return 0;
     }

@@ -54,7 +54,7 @@ final class DoctorCommand extends ApiCommand {
         if (json()) {
             out().println(Json.text(new Diagnosis(findings.isEmpty(), findings)));
         } else {
-            out().println(findings.isEmpty() ? well : String.join("\n", findings));
+            (findings.isEmpty() ? List.of(well) : findings).forEach(out()::println);
         }
         return findings.isEmpty() ? 0 : Failure.NO;
     }

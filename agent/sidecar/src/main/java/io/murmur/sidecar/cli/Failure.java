@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli;
 
 import io.murmur.sidecar.api.Problem;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Ends a command without success, with a message and an exit code. */
@@ -11,6 +12,11 @@ final class Failure extends RuntimeException {
     static final int MISUSE = 2;
     /** No agent answers. */
     static final int UNREACHABLE = 3;
+    /** The output could not be written. */
+    static final int UNWRITABLE = 4;
+
+    /** The only kind of failure whose message has several lines, one for each mistake. */
+    private static final String CONFIGURATION = "configuration";
 
     private final int code;
     private final String type;
@@ -34,6 +40,17 @@ final class Failure extends RuntimeException {
         super(message, null, false, false);
         this.code = code;
         this.type = type;
+    }
+
+    /** Makes the failure for the mistakes in a configuration, which come one a line. */
+    static Failure ofConfiguration(String mistakes) {
+        return new Failure(MISUSE, "the configuration is wrong\n" + mistakes, type(CONFIGURATION));
+    }
+
+    /** Returns the lines to print. In other messages a line break belongs to a key or a name, and gets escaped. */
+    List<String> lines() {
+        String message = String.valueOf(getMessage());
+        return is(CONFIGURATION) ? message.lines().toList() : List.of(message);
     }
 
     private static String type(String kind) {

@@ -1,7 +1,5 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.sidecar.api.Documents;
-import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,14 +25,15 @@ final class GetCommand extends ApiCommand {
     private OwnerOptions writers = new OwnerOptions();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         String path = "/v1/entries/" + Client.escaped(key) + "?" + scoped.parameter() + writers.parameter();
         if (raw) {
-            System.out.write(client().bytes(path));
-            System.out.flush();
+            out().printRaw(client().bytes(path));
+        } else if (json()) {
+            out().println(client().get(path));
         } else {
             // the document of a long value does not contain the value itself
-            out().println(json() ? client().get(path) : Documents.forPeople(client().bytes(path)));
+            out().printValue(client().bytes(path));
         }
         return 0;
     }

@@ -1,7 +1,5 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.sidecar.api.Documents;
-import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -15,13 +13,14 @@ final class LedgerGetCommand extends ApiCommand {
     private boolean raw;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         String path = LedgerCommand.path(key);
         if (raw) {
-            System.out.write(client().bytes(path));
-            System.out.flush();
+            out().printRaw(client().bytes(path));
+        } else if (json()) {
+            out().println(client().get(path));
         } else {
-            out().println(json() ? client().get(path) : Documents.forPeople(client().bytes(path)));
+            out().printValue(client().bytes(path));
         }
         return 0;
     }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli;
 
+import io.murmur.config.ControlCharacters;
 import io.murmur.sidecar.api.Documents.EntriesDocument;
 import io.murmur.sidecar.api.Documents.EntryDocument;
 import java.io.PrintWriter;
@@ -60,7 +61,7 @@ final class ListCommand extends ApiCommand {
     }
 
     private static String shortened(String value) {
-        String line = value.replaceAll("\\p{Cntrl}", " ");
+        String line = ControlCharacters.escape(value);
         return line.length() <= VALUE_SHOWN_MAX ? line : line.substring(0, VALUE_SHOWN_MAX - 1) + "…";
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli;
 
+import io.murmur.config.ProcessText;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.demo.DemoCommand;
 import io.murmur.telemetry.Build;
@@ -9,11 +10,14 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -29,7 +33,8 @@ import picocli.CommandLine.Spec;
             "0:done",
             "1:the answer is no, or the agent refuses",
             "2:the command or the configuration is wrong",
-            "3:no agent answers"
+            "3:no agent answers",
+            "4:the output could not be written"
         })
 public final class Murmur implements Runnable {
     /** In the order of the help. */
@@ -106,47 +111,81 @@ public final class Murmur implements Runnable {
         return command.getSimpleName().replace("Command", "").toLowerCase(Locale.ROOT);
     }
 
-    /** Runs a command line and returns its exit code. */
+    /** Runs the command line of this process and returns its exit code. */
     public static int run(String... arguments) {
-        PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-        PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        return run(out, err, arguments);
+        Output err = Output.to(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+        Optional<String> undecoded = ProcessText.undecoded(arguments, System.getenv());
+        if (undecoded.isPresent()) {
+            return failed(err, new Failure(Failure.MISUSE, undecoded.get()));
+        }
+        return run(Output.standard(), err, true, arguments);
     }
 
     /** Runs a command line with its own output. */
     public static int run(PrintWriter out, PrintWriter err, String... arguments) {
+        return run(out instanceof Output output ? output : Output.to(out), Output.to(err), false, arguments);
+    }
+
+    private static int run(Output out, Output err, boolean ownsProcess, String[] arguments) {
         try {
             Integer done = new DailyCommands(out, err).run(arguments);
-            if (done != null) {
-                return done;
-            }
+            return done != null ? done : parseAndRun(out, err, ownsProcess, arguments);
         } catch (Failure failure) {
-            return failed(err, failure, failure.code());
+            return failed(err, failure);
+        } catch (OutputException e) {
+            return unwritable(err, e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Failure.NO;
         }
-        CommandLine line = line(arguments).setOut(out).setErr(err);
-        // a word such as @file in the command that a lock runs is for that command
-        line.setExpandAtFiles(arguments.length == 0 || !arguments[0].equals("lock"));
-        line.setCaseInsensitiveEnumValuesAllowed(true);
-        line.setExecutionExceptionHandler((exception, command, parsed) -> {
-            if (exception instanceof Failure failure) {
-                return failed(err, failure, failure.code());
-            }
-            if (exception instanceof SwarmFileException) {
-                return failed(err, exception, Failure.MISUSE);
-            }
-            throw exception;
-        });
-        return line.execute(arguments);
     }
 
-    private static int failed(PrintWriter err, Exception why, int code) {
-        err.println("murmur: " + why.getMessage());
-        return code;
+    private static int parseAndRun(Output out, Output err, boolean ownsProcess, String[] arguments) {
+        return line(arguments)
+                .setOut(out)
+                .setErr(err)
+                .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF)) // the output would escape the colours
+                .setExpandAtFiles(false)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExecutionStrategy(parsed -> {
+                    if (ownsProcess && isWatch(parsed)) {
+                        StandardOutput.exitWhenReaderIsGone();
+                    }
+                    try {
+                        return new CommandLine.RunLast().execute(parsed);
+                    } catch (OutputException e) { // from --help or --version
+                        return unwritable(err, e);
+                    }
+                })
+                .setExecutionExceptionHandler((exception, _, _) -> switch (exception) {
+                    case Failure failure -> failed(err, failure);
+                    case SwarmFileException e ->
+                        failed(err, new Failure(Failure.MISUSE, String.valueOf(e.getMessage())));
+                    case OutputException e -> unwritable(err, e);
+                    default -> throw exception;
+                })
+                .execute(arguments);
+    }
+
+    private static boolean isWatch(ParseResult parsed) {
+        return parsed.hasSubcommand()
+                ? isWatch(parsed.subcommand())
+                : parsed.commandSpec().name().equals("watch") || parsed.hasMatchedOption("--watch");
+    }
+
+    private static int failed(Output err, Failure failure) {
+        err.print("murmur: ");
+        failure.lines().forEach(err::println);
+        return failure.code();
+    }
+
+    private static int unwritable(Output err, OutputException e) {
+        if (!e.isBrokenPipe()) {
+            err.println("murmur: cannot write the output: " + e.getMessage());
+        }
+        return Failure.UNWRITABLE;
     }
 
     @Override

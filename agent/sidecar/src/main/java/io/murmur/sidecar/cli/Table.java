@@ -1,8 +1,10 @@
 package io.murmur.sidecar.cli;
 
+import io.murmur.config.ControlCharacters;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A table with headings, for people. */
 final class Table {
@@ -13,7 +15,8 @@ final class Table {
     }
 
     Table row(String... cells) {
-        rows.add(List.of(cells));
+        // escaped here already, so that the widths are right
+        rows.add(Stream.of(cells).map(ControlCharacters::escape).toList());
         return this;
     }
 

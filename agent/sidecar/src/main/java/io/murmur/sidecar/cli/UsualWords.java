@@ -28,7 +28,7 @@ record UsualWords(List<String> operands, Map<String, String> options) {
             String word = line[i];
             int equals = word.indexOf('=');
             String name = word.startsWith("--") && equals > 0 ? word.substring(0, equals) : word;
-            if (!word.startsWith("-") && !word.startsWith("@")) {
+            if (!word.startsWith("-")) {
                 operands.add(word);
             } else if (flags.contains(word)) {
                 if (options.put(word, "") != null) {
@@ -36,10 +36,7 @@ record UsualWords(List<String> operands, Map<String, String> options) {
                 }
             } else if (valued.contains(name) && (equals > 0 || i + 1 < line.length)) {
                 String value = name.length() < word.length() ? word.substring(equals + 1) : line[++i];
-                if (value.isEmpty()
-                        || value.startsWith("-")
-                        || value.startsWith("@")
-                        || options.put(name, value) != null) {
+                if (value.isEmpty() || value.startsWith("-") || options.put(name, value) != null) {
                     return null;
                 }
             } else {

@@ -2,28 +2,31 @@ package io.murmur.sidecar.cli;
 
 import io.murmur.sidecar.api.Documents.VersionDocument;
 import io.murmur.telemetry.Build;
+import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 
 @Command(name = "version", description = "Show the version of this program and that of the agent.")
 final class VersionCommand extends ApiCommand {
     @Override
     public Integer call() {
-        String mine = Build.VERSION;
         try {
-            show(
-                    client().get("/v1/version"),
-                    VersionDocument.class,
-                    (agent, out) -> out.println("murmur " + mine
-                            + "\nagent  " + agent.version() + ", " + agent.name() + " " + agent.agent() + " at "
-                            + agent.address()
-                            + ", incarnation " + agent.incarnation()
-                            + (agent.identity() == null ? "" : "\n       identity " + agent.identity())));
+            show(client().get("/v1/version"), VersionDocument.class, VersionCommand::print);
         } catch (Failure failure) {
             if (json()) {
                 throw failure;
             }
-            out().println("murmur " + mine + "\nagent  none: " + failure.getMessage());
+            out().println("murmur " + Build.VERSION);
+            out().println("agent  none: " + failure.getMessage());
         }
         return 0;
+    }
+
+    private static void print(VersionDocument agent, PrintWriter out) {
+        out.println("murmur " + Build.VERSION);
+        out.println("agent  " + agent.version() + ", " + agent.name() + " " + agent.agent() + " at " + agent.address()
+                + ", incarnation " + agent.incarnation());
+        if (agent.identity() != null) {
+            out.println("       identity " + agent.identity());
+        }
     }
 }

@@ -140,6 +140,6 @@ final class ExchangeCommand implements Callable<Integer> {
     }
 
     private void say(String line) {
-        spec.commandLine().getOut().println(line.stripTrailing());
+        line.stripTrailing().lines().forEach(spec.commandLine().getOut()::println);
     }
 }

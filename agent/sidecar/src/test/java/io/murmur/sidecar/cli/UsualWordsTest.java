@@ -32,7 +32,6 @@ class UsualWordsTest {
                 "get --raw=true",
                 "get --api x --api y",
                 "get -- key",
-                "get @file",
                 "get -cf",
                 "get -5")) {
             assertNull(words(line), line);

@@ -1,0 +1,59 @@
+package io.murmur.config;
+
+import java.util.HexFormat;
+
+/**
+ * Escapes the characters that can control a terminal, forge a line, reverse the writing direction or hide in a text. The
+ * escapes are those of JSON, so a JSON document on one line keeps its meaning.
+ */
+public final class ControlCharacters {
+    // Emoji, Persian and Indic scripts need these two format characters.
+    private static final int ZERO_WIDTH_NON_JOINER = 0x200C;
+    private static final int ZERO_WIDTH_JOINER = 0x200D;
+
+    private ControlCharacters() {}
+
+    /** Escapes all control characters, so that the result is one line. */
+    public static String escape(String text) {
+        return escape(text, "");
+    }
+
+    /** Escapes control characters other than line feeds and tabs. */
+    public static String escapeKeepingLayout(String text) {
+        return escape(text, "\n\t");
+    }
+
+    private static String escape(String text, String kept) {
+        StringBuilder escaped = new StringBuilder(text.length());
+        int i = 0;
+        while (i < text.length()) {
+            int codePoint = text.codePointAt(i);
+            if (isControl(codePoint) && kept.indexOf(codePoint) < 0) {
+                for (char unit : Character.toChars(codePoint)) {
+                    escaped.append(sequence(unit));
+                }
+            } else {
+                escaped.appendCodePoint(codePoint);
+            }
+            i += Character.charCount(codePoint);
+        }
+        return escaped.toString();
+    }
+
+    private static boolean isControl(int codePoint) {
+        return switch (Character.getType(codePoint)) {
+            case Character.CONTROL, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR -> true;
+            case Character.FORMAT -> codePoint != ZERO_WIDTH_NON_JOINER && codePoint != ZERO_WIDTH_JOINER;
+            default -> false;
+        };
+    }
+
+    private static String sequence(char unit) {
+        return switch (unit) {
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\t' -> "\\t";
+            default -> "\\u".concat(HexFormat.of().toHexDigits(unit));
+        };
+    }
+}
