@@ -16,48 +16,14 @@ paths:
       operationId: getEntries
       summary: Lists entries in the order of their keys. Those that agents write by themselves are shown only for a `prefix` or `writers`.
       parameters:
-        - name: scope
-          in: query
-          required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
-          schema:
-            type: string
-            enum:
-              - agent
-              - group
-              - swarm
-            default: swarm
-        - name: writers
-          in: query
-          required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
-          schema:
-            type: string
-        - name: prefix
-          in: query
-          required: false
-          description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
-          schema:
-            type: string
-        - name: limit
-          in: query
-          required: false
-          description: The most entries of one page.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 10000
-            default: 100
-        - name: after
-          in: query
-          required: false
-          description: The `next` of the page before.
-          schema:
-            type: string
+        - $ref: "#/components/parameters/scope"
+        - $ref: "#/components/parameters/writers"
+        - $ref: "#/components/parameters/prefix"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -82,7 +48,6 @@ paths:
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -123,33 +88,12 @@ paths:
       operationId: deleteEntries
       summary: "Deletes all entries whose keys begin with a `prefix`, or that only `writers` may write. One request deletes up to 4,096."
       parameters:
-        - name: scope
-          in: query
-          required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
-          schema:
-            type: string
-            enum:
-              - agent
-              - group
-              - swarm
-            default: swarm
-        - name: writers
-          in: query
-          required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
-          schema:
-            type: string
-        - name: prefix
-          in: query
-          required: false
-          description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/scope"
+        - $ref: "#/components/parameters/writers"
+        - $ref: "#/components/parameters/prefix"
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -191,45 +135,14 @@ paths:
       operationId: getEntriesByKey
       summary: "Reads an entry, or its value alone for `Accept: application/octet-stream`."
       parameters:
-        - name: key
-          in: path
-          required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
-          schema:
-            type: string
-        - name: scope
-          in: query
-          required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
-          schema:
-            type: string
-            enum:
-              - agent
-              - group
-              - swarm
-            default: swarm
-        - name: writers
-          in: query
-          required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
-          schema:
-            type: string
-        - name: If-Match
-          in: header
-          required: false
-          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
-          schema:
-            type: string
-        - name: If-None-Match
-          in: header
-          required: false
-          description: The entry must have none of these versions. With `*` there must be no entry.
-          schema:
-            type: string
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/scope"
+        - $ref: "#/components/parameters/writers"
+        - $ref: "#/components/parameters/If-Match"
+        - $ref: "#/components/parameters/If-None-Match"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -237,10 +150,7 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Entry"
-            application/octet-stream:
-              schema:
-                type: string
-                format: binary
+            application/octet-stream: {}
         "304":
           description: Not Modified
         "400":
@@ -261,84 +171,22 @@ paths:
       operationId: putEntriesByKey
       summary: Writes the body as the value of a key.
       parameters:
-        - name: key
-          in: path
-          required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
-          schema:
-            type: string
-        - name: scope
-          in: query
-          required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
-          schema:
-            type: string
-            enum:
-              - agent
-              - group
-              - swarm
-            default: swarm
-        - name: writers
-          in: query
-          required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
-          schema:
-            type: string
-        - name: ttl
-          in: query
-          required: false
-          description: "How long the entry stays, such as `30s`, from `1s` to `3650d`. Then it ends by itself."
-          schema:
-            type: string
-        - name: lifetime
-          in: query
-          required: false
-          description: With `owner` the entry is there only while the agent that writes it is a live member.
-          schema:
-            type: string
-            enum:
-              - owner
-              - unlimited
-            default: unlimited
-        - name: copies
-          in: query
-          required: false
-          description: "Agents that must hold the entry before the answer, this one included."
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 128
-            default: 1
-        - name: within
-          in: query
-          required: false
-          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
-          schema:
-            type: string
-            default: 5s
-        - name: If-Match
-          in: header
-          required: false
-          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
-          schema:
-            type: string
-        - name: If-None-Match
-          in: header
-          required: false
-          description: The entry must have none of these versions. With `*` there must be no entry.
-          schema:
-            type: string
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/scope"
+        - $ref: "#/components/parameters/writers"
+        - $ref: "#/components/parameters/ttl"
+        - $ref: "#/components/parameters/lifetime"
+        - $ref: "#/components/parameters/copies"
+        - $ref: "#/components/parameters/within"
+        - $ref: "#/components/parameters/If-Match"
+        - $ref: "#/components/parameters/If-None-Match"
       requestBody:
         required: true
         content:
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
+          application/octet-stream: {}
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -379,61 +227,16 @@ paths:
       operationId: deleteEntriesByKey
       summary: Deletes an entry.
       parameters:
-        - name: key
-          in: path
-          required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
-          schema:
-            type: string
-        - name: scope
-          in: query
-          required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
-          schema:
-            type: string
-            enum:
-              - agent
-              - group
-              - swarm
-            default: swarm
-        - name: writers
-          in: query
-          required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
-          schema:
-            type: string
-        - name: copies
-          in: query
-          required: false
-          description: "Agents that must hold the entry before the answer, this one included."
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 128
-            default: 1
-        - name: within
-          in: query
-          required: false
-          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
-          schema:
-            type: string
-            default: 5s
-        - name: If-Match
-          in: header
-          required: false
-          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
-          schema:
-            type: string
-        - name: If-None-Match
-          in: header
-          required: false
-          description: The entry must have none of these versions. With `*` there must be no entry.
-          schema:
-            type: string
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/scope"
+        - $ref: "#/components/parameters/writers"
+        - $ref: "#/components/parameters/copies"
+        - $ref: "#/components/parameters/within"
+        - $ref: "#/components/parameters/If-Match"
+        - $ref: "#/components/parameters/If-None-Match"
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -475,43 +278,13 @@ paths:
       operationId: getProofsByKey
       summary: "Proves what is under a key, or that nothing is."
       parameters:
-        - name: key
-          in: path
-          required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
-          schema:
-            type: string
-        - name: scope
-          in: query
-          required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
-          schema:
-            type: string
-            enum:
-              - agent
-              - group
-              - swarm
-            default: swarm
-        - name: writers
-          in: query
-          required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
-          schema:
-            type: string
-        - name: under
-          in: query
-          required: false
-          description: "The root that the proof leads to: that of this agent's `state`, or the one that all groups of the `swarm` share."
-          schema:
-            type: string
-            enum:
-              - state
-              - swarm
-            default: state
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/scope"
+        - $ref: "#/components/parameters/writers"
+        - $ref: "#/components/parameters/under"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -532,33 +305,12 @@ paths:
       operationId: getConvergenceByKey
       summary: Estimates how far the swarm agrees on an entry.
       parameters:
-        - name: key
-          in: path
-          required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
-          schema:
-            type: string
-        - name: scope
-          in: query
-          required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
-          schema:
-            type: string
-            enum:
-              - agent
-              - group
-              - swarm
-            default: swarm
-        - name: writers
-          in: query
-          required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/scope"
+        - $ref: "#/components/parameters/writers"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -584,7 +336,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -605,22 +356,11 @@ paths:
       operationId: getCountByKey
       summary: "Counts the agents of the swarm, and those of them that hold an entry."
       parameters:
-        - name: key
-          in: path
-          required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
-          schema:
-            type: string
-        - name: writers
-          in: query
-          required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/writers"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -647,56 +387,15 @@ paths:
       operationId: getWatch
       summary: "Follows changes of entries and members, as server-sent events."
       parameters:
-        - name: scope
-          in: query
-          required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
-          schema:
-            type: string
-            enum:
-              - agent
-              - group
-              - swarm
-            default: swarm
-        - name: writers
-          in: query
-          required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
-          schema:
-            type: string
-        - name: prefix
-          in: query
-          required: false
-          description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
-          schema:
-            type: string
-        - name: of
-          in: query
-          required: false
-          description: What to follow.
-          schema:
-            type: string
-            enum:
-              - entries
-              - members
-              - all
-            default: entries
-        - name: since
-          in: query
-          required: false
-          description: The `id` of the last event that was received.
-          schema:
-            type: string
-        - name: Last-Event-ID
-          in: header
-          required: false
-          description: "The same as `since`, and wins over it."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/scope"
+        - $ref: "#/components/parameters/writers"
+        - $ref: "#/components/parameters/prefix"
+        - $ref: "#/components/parameters/of"
+        - $ref: "#/components/parameters/since"
+        - $ref: "#/components/parameters/Last-Event-ID"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -728,16 +427,10 @@ paths:
       operationId: getMembers
       summary: Lists the agents that this one knows.
       parameters:
-        - name: where
-          in: query
-          required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/where"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -754,7 +447,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -771,7 +463,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -786,16 +477,10 @@ paths:
       operationId: deleteMembersById
       summary: Takes a dead member out of service.
       parameters:
-        - name: id
-          in: path
-          required: true
-          description: "The id of the member, as `GET /v1/members` shows it."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/id"
       security:
         - token:
             - admin
-        - {}
       responses:
         "200":
           description: OK
@@ -821,7 +506,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -841,7 +525,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -861,7 +544,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -889,7 +571,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -914,7 +595,6 @@ paths:
       security:
         - token:
             - write
-        - {}
       responses:
         "201":
           description: Created
@@ -956,23 +636,11 @@ paths:
       operationId: getQuestionsByQuestion
       summary: "Shows a question, and its result if it has one."
       parameters:
-        - name: question
-          in: path
-          required: true
-          description: "The id of the question, or as much of its beginning as no other question has."
-          schema:
-            type: string
-        - name: wait
-          in: query
-          required: false
-          description: "How long to wait for the result, such as `30s`. At most `1h`."
-          schema:
-            type: string
-            default: 0s
+        - $ref: "#/components/parameters/question"
+        - $ref: "#/components/parameters/wait"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -992,16 +660,10 @@ paths:
       operationId: deleteQuestionsByQuestion
       summary: Takes back a question that this agent asked. The voters agree on that too.
       parameters:
-        - name: question
-          in: path
-          required: true
-          description: "The id of the question, or as much of its beginning as no other question has."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/question"
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -1046,12 +708,7 @@ paths:
       operationId: putQuestionsByQuestionAnswer
       summary: "Answers a question in the name of this agent, once and for all."
       parameters:
-        - name: question
-          in: path
-          required: true
-          description: "The id of the question, or as much of its beginning as no other question has."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/question"
       requestBody:
         required: true
         content:
@@ -1061,7 +718,6 @@ paths:
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -1091,16 +747,10 @@ paths:
       operationId: getDecisionsByQuestionCertificate
       summary: Proves the result of a question to a stranger.
       parameters:
-        - name: question
-          in: path
-          required: true
-          description: "The id of the question, or as much of its beginning as no other question has."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/question"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1123,7 +773,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1141,16 +790,10 @@ paths:
       operationId: getVotersByVoterEvidence
       summary: Proves that a voter lied. The voter is named by its name or id.
       parameters:
-        - name: voter
-          in: path
-          required: true
-          description: The name or id of the voter.
-          schema:
-            type: string
+        - $ref: "#/components/parameters/voter"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1173,7 +816,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1195,14 +837,10 @@ paths:
       requestBody:
         required: true
         content:
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
+          application/octet-stream: {}
       security:
         - token:
             - admin
-        - {}
       responses:
         "200":
           description: OK
@@ -1249,14 +887,10 @@ paths:
       requestBody:
         required: true
         content:
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
+          application/octet-stream: {}
       security:
         - token:
             - admin
-        - {}
       responses:
         "200":
           description: OK
@@ -1298,22 +932,11 @@ paths:
       operationId: getLedgerByKey
       summary: "Reads a key of the ledger, or its value alone for `Accept: application/octet-stream`."
       parameters:
-        - name: key
-          in: path
-          required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
-          schema:
-            type: string
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/deadline"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1321,10 +944,7 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/LedgerKey"
-            application/octet-stream:
-              schema:
-                type: string
-                format: binary
+            application/octet-stream: {}
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: There is nothing here. `no-ledger`: This agent has no ledger."
@@ -1340,41 +960,17 @@ paths:
       operationId: putLedgerByKey
       summary: "Writes the body to a key of the ledger. A condition is one version to match, or `If-None-Match: *`."
       parameters:
-        - name: key
-          in: path
-          required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
-          schema:
-            type: string
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
-        - name: If-Match
-          in: header
-          required: false
-          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
-          schema:
-            type: string
-        - name: If-None-Match
-          in: header
-          required: false
-          description: The entry must have none of these versions. With `*` there must be no entry.
-          schema:
-            type: string
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/deadline"
+        - $ref: "#/components/parameters/If-Match"
+        - $ref: "#/components/parameters/If-None-Match"
       requestBody:
         required: true
         content:
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
+          application/octet-stream: {}
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -1406,28 +1002,12 @@ paths:
       operationId: deleteLedgerByKey
       summary: "Deletes a key of the ledger, and tells the version that it had."
       parameters:
-        - name: key
-          in: path
-          required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
-          schema:
-            type: string
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
-        - name: If-Match
-          in: header
-          required: false
-          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/deadline"
+        - $ref: "#/components/parameters/If-Match"
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -1460,28 +1040,12 @@ paths:
       operationId: getLedger-proofsByKey
       summary: "Proves what is under a key of the ledger, or that nothing is."
       parameters:
-        - name: key
-          in: path
-          required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
-          schema:
-            type: string
-        - name: version
-          in: query
-          required: false
-          description: "The version of a write to prove, even if the key has changed since."
-          schema:
-            type: string
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/key"
+        - $ref: "#/components/parameters/version"
+        - $ref: "#/components/parameters/deadline"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1508,37 +1072,13 @@ paths:
       operationId: getLedger
       summary: "Lists keys of the ledger in their order, up to 1,000 a page."
       parameters:
-        - name: prefix
-          in: query
-          required: false
-          description: Only keys of the ledger that begin with this text.
-          schema:
-            type: string
-        - name: limit
-          in: query
-          required: false
-          description: The most entries of one page.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 10000
-            default: 100
-        - name: after
-          in: query
-          required: false
-          description: The `next` of the page before.
-          schema:
-            type: string
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/prefix"
+        - $ref: "#/components/parameters/limit"
+        - $ref: "#/components/parameters/after"
+        - $ref: "#/components/parameters/deadline"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1561,12 +1101,7 @@ paths:
       operationId: postLedger
       summary: "Takes all steps of a transaction at one moment, or none."
       parameters:
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/deadline"
       requestBody:
         required: true
         content:
@@ -1576,7 +1111,6 @@ paths:
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -1606,28 +1140,12 @@ paths:
       operationId: getLedger-watch
       summary: "Follows keys of the ledger, as server-sent events."
       parameters:
-        - name: prefix
-          in: query
-          required: false
-          description: Only keys of the ledger that begin with this text.
-          schema:
-            type: string
-        - name: since
-          in: query
-          required: false
-          description: The `id` of the last event that was received.
-          schema:
-            type: string
-        - name: Last-Event-ID
-          in: header
-          required: false
-          description: "The same as `since`, and wins over it."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/prefix"
+        - $ref: "#/components/parameters/since"
+        - $ref: "#/components/parameters/Last-Event-ID"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1667,7 +1185,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1685,16 +1202,10 @@ paths:
       operationId: getSessions
       summary: Lists the open sessions.
       parameters:
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/deadline"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1715,35 +1226,17 @@ paths:
           $ref: "#/components/responses/Problem"
     post:
       operationId: postSessions
-      summary: Opens a session. It expires if it is not renewed in time.
+      summary: "Opens a session. It ends if it is not renewed in time, or if this agent dies."
       parameters:
-        - name: ttl
-          in: query
-          required: false
-          description: "How long the session lasts after each renewal, from `1s` to `1d`."
-          schema:
-            type: string
-            default: 15s
-        - name: lockDelay
-          in: query
-          required: false
-          description: Whether the session keeps its locks until it expires when it is ended without `force`.
-          schema:
-            type: string
-            enum:
-              - "true"
-              - "false"
-            default: "false"
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/ttl"
+        - $ref: "#/components/parameters/deadline"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -1773,22 +1266,15 @@ paths:
       operationId: putSessionsBySession
       summary: Renews a session.
       parameters:
-        - name: session
-          in: path
-          required: true
-          description: The id of the session.
-          schema:
-            type: string
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/session"
+        - $ref: "#/components/parameters/deadline"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -1815,34 +1301,13 @@ paths:
           $ref: "#/components/responses/Problem"
     delete:
       operationId: deleteSessionsBySession
-      summary: "Ends a session if it is open, and releases its locks after its lock delay, if any."
+      summary: "Ends a session if it is open, and releases its locks."
       parameters:
-        - name: session
-          in: path
-          required: true
-          description: The id of the session.
-          schema:
-            type: string
-        - name: force
-          in: query
-          required: false
-          description: "Whether to release the locks at once, even if the session has a lock delay."
-          schema:
-            type: string
-            enum:
-              - "true"
-              - "false"
-            default: "false"
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/session"
+        - $ref: "#/components/parameters/deadline"
       security:
         - token:
             - write
-        - {}
       responses:
         "204":
           description: No Content
@@ -1868,22 +1333,11 @@ paths:
       operationId: getLocksByLock
       summary: "Shows the holders of a lock, semaphore or leader key."
       parameters:
-        - name: lock
-          in: path
-          required: true
-          description: The name of the lock.
-          schema:
-            type: string
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/lock"
+        - $ref: "#/components/parameters/deadline"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -1906,51 +1360,18 @@ paths:
       operationId: putLocksByLock
       summary: Takes a lock for a session. The body is a text that others read of the holder.
       parameters:
-        - name: lock
-          in: path
-          required: true
-          description: The name of the lock.
-          schema:
-            type: string
-        - name: session
-          in: query
-          required: true
-          description: The id of the session. It must be given.
-          schema:
-            type: string
-        - name: permits
-          in: query
-          required: false
-          description: How many sessions may hold the lock. All of them must say the same.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 256
-            default: 1
-        - name: wait
-          in: query
-          required: false
-          description: "How long to wait for the result, such as `30s`. At most `1h`."
-          schema:
-            type: string
-            default: 0s
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/lock"
+        - $ref: "#/components/parameters/session"
+        - $ref: "#/components/parameters/permits"
+        - $ref: "#/components/parameters/wait"
+        - $ref: "#/components/parameters/deadline"
       requestBody:
         required: true
         content:
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
+          application/octet-stream: {}
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -1982,28 +1403,12 @@ paths:
       operationId: deleteLocksByLock
       summary: Releases a lock if the session holds it.
       parameters:
-        - name: lock
-          in: path
-          required: true
-          description: The name of the lock.
-          schema:
-            type: string
-        - name: session
-          in: query
-          required: true
-          description: The id of the session. It must be given.
-          schema:
-            type: string
-        - name: deadline
-          in: query
-          required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/lock"
+        - $ref: "#/components/parameters/session"
+        - $ref: "#/components/parameters/deadline"
       security:
         - token:
             - write
-        - {}
       responses:
         "204":
           description: No Content
@@ -2028,10 +1433,13 @@ paths:
     post:
       operationId: postReload
       summary: Has the agent read its configuration and its keys again.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
       security:
         - token:
             - admin
-        - {}
       responses:
         "200":
           description: OK
@@ -2051,7 +1459,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -2064,10 +1471,13 @@ paths:
     post:
       operationId: postKeys
       summary: Makes a new key and gives it to all agents.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
       security:
         - token:
             - admin
-        - {}
       responses:
         "200":
           description: OK
@@ -2088,16 +1498,14 @@ paths:
       operationId: putKeysById
       summary: Gives all agents a key that this one has in its file.
       parameters:
-        - name: id
-          in: path
-          required: true
-          description: "The id of the swarm's key, as `GET /v1/keys` shows it."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/id"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
       security:
         - token:
             - admin
-        - {}
       responses:
         "200":
           description: OK
@@ -2120,16 +1528,10 @@ paths:
       operationId: deleteKeysById
       summary: Has all agents forget a key with which none of them seals.
       parameters:
-        - name: id
-          in: path
-          required: true
-          description: "The id of the swarm's key, as `GET /v1/keys` shows it."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/id"
       security:
         - token:
             - admin
-        - {}
       responses:
         "200":
           description: OK
@@ -2153,16 +1555,14 @@ paths:
       operationId: putKeysByIdUse
       summary: Has all agents seal with a key that all of them have.
       parameters:
-        - name: id
-          in: path
-          required: true
-          description: "The id of the swarm's key, as `GET /v1/keys` shows it."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/id"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
       security:
         - token:
             - admin
-        - {}
       responses:
         "200":
           description: OK
@@ -2186,35 +1586,16 @@ paths:
       operationId: postEventsByName
       summary: "Tells an event to the agents that run. The body is its payload, up to 512 bytes."
       parameters:
-        - name: name
-          in: path
-          required: true
-          description: The name of the event.
-          schema:
-            type: string
-        - name: zone
-          in: query
-          required: false
-          description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
-          schema:
-            type: string
-        - name: where
-          in: query
-          required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/name"
+        - $ref: "#/components/parameters/zone"
+        - $ref: "#/components/parameters/where"
       requestBody:
         required: true
         content:
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
+          application/octet-stream: {}
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -2250,42 +1631,17 @@ paths:
       operationId: postQueriesByName
       summary: "Asks the agents that run, and gathers their answers. The body is what is sent with it, up to 512 bytes."
       parameters:
-        - name: name
-          in: path
-          required: true
-          description: The name of the query.
-          schema:
-            type: string
-        - name: zone
-          in: query
-          required: false
-          description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
-          schema:
-            type: string
-        - name: where
-          in: query
-          required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
-          schema:
-            type: string
-        - name: within
-          in: query
-          required: false
-          description: "How long to wait for answers, such as `500ms`. At most `1m`."
-          schema:
-            type: string
-            default: 2s
+        - $ref: "#/components/parameters/name"
+        - $ref: "#/components/parameters/zone"
+        - $ref: "#/components/parameters/where"
+        - $ref: "#/components/parameters/within"
       requestBody:
         required: true
         content:
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
+          application/octet-stream: {}
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -2321,28 +1677,12 @@ paths:
       operationId: getEvents
       summary: "Follows the events for this agent, as server-sent events."
       parameters:
-        - name: name
-          in: query
-          required: false
-          description: Only events with this name.
-          schema:
-            type: string
-        - name: since
-          in: query
-          required: false
-          description: The `id` of the last event that was received.
-          schema:
-            type: string
-        - name: Last-Event-ID
-          in: header
-          required: false
-          description: "The same as `since`, and wins over it."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/name"
+        - $ref: "#/components/parameters/since"
+        - $ref: "#/components/parameters/Last-Event-ID"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -2371,53 +1711,15 @@ paths:
       operationId: getChoose
       summary: Chooses agents for a task. All agents with the same state and members choose the same.
       parameters:
-        - name: count
-          in: query
-          required: false
-          description: How many agents.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 100
-            default: 1
-        - name: by
-          in: query
-          required: false
-          description: "What makes an agent better: `load`, `latency` or both with a comma between, each with its weight, such as `load:3,latency`. Without it all are equally good."
-          schema:
-            type: string
-        - name: spread
-          in: query
-          required: false
-          description: With `zone` the agents are as far from each other as can be.
-          schema:
-            type: string
-            enum:
-              - none
-              - zone
-            default: none
-        - name: task
-          in: query
-          required: false
-          description: "The name of the task. It decides between agents that are equally good, for each task in another way."
-          schema:
-            type: string
-        - name: zone
-          in: query
-          required: false
-          description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
-          schema:
-            type: string
-        - name: where
-          in: query
-          required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/count"
+        - $ref: "#/components/parameters/by"
+        - $ref: "#/components/parameters/spread"
+        - $ref: "#/components/parameters/task"
+        - $ref: "#/components/parameters/zone"
+        - $ref: "#/components/parameters/where"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -2434,7 +1736,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -2449,51 +1750,14 @@ paths:
       operationId: getServicesByService
       summary: Finds a service.
       parameters:
-        - name: service
-          in: path
-          required: true
-          description: The name of the service.
-          schema:
-            type: string
-        - name: where
-          in: query
-          required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
-          schema:
-            type: string
-        - name: health
-          in: query
-          required: false
-          description: "Which services: those that are `good`, or `any`."
-          schema:
-            type: string
-            enum:
-              - good
-              - any
-            default: good
-        - name: order
-          in: query
-          required: false
-          description: "The nearest first. Those that are equally near come in the same order each time, or `shuffled`."
-          schema:
-            type: string
-            enum:
-              - nearest
-              - shuffled
-            default: nearest
-        - name: most
-          in: query
-          required: false
-          description: The most services to answer.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 10000
-            default: 100
+        - $ref: "#/components/parameters/service"
+        - $ref: "#/components/parameters/where"
+        - $ref: "#/components/parameters/health"
+        - $ref: "#/components/parameters/order"
+        - $ref: "#/components/parameters/most"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -2507,12 +1771,7 @@ paths:
       operationId: putServicesByService
       summary: "Registers a service beside this agent, or replaces it."
       parameters:
-        - name: service
-          in: path
-          required: true
-          description: The name of the service.
-          schema:
-            type: string
+        - $ref: "#/components/parameters/service"
       requestBody:
         required: true
         content:
@@ -2522,7 +1781,6 @@ paths:
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -2563,22 +1821,11 @@ paths:
       operationId: deleteServicesByService
       summary: Takes a service back.
       parameters:
-        - name: service
-          in: path
-          required: true
-          description: The name of the service.
-          schema:
-            type: string
-        - name: id
-          in: query
-          required: false
-          description: "The id of the service, if that is not its name."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/service"
+        - $ref: "#/components/parameters/id"
       security:
         - token:
             - write
-        - {}
       responses:
         "204":
           description: No Content
@@ -2616,51 +1863,14 @@ paths:
       operationId: getServicesByServiceWatch
       summary: "Follows where a service is, as server-sent events."
       parameters:
-        - name: service
-          in: path
-          required: true
-          description: The name of the service.
-          schema:
-            type: string
-        - name: where
-          in: query
-          required: false
-          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
-          schema:
-            type: string
-        - name: health
-          in: query
-          required: false
-          description: "Which services: those that are `good`, or `any`."
-          schema:
-            type: string
-            enum:
-              - good
-              - any
-            default: good
-        - name: order
-          in: query
-          required: false
-          description: "The nearest first. Those that are equally near come in the same order each time, or `shuffled`."
-          schema:
-            type: string
-            enum:
-              - nearest
-              - shuffled
-            default: nearest
-        - name: most
-          in: query
-          required: false
-          description: The most services to answer.
-          schema:
-            type: integer
-            minimum: 1
-            maximum: 10000
-            default: 100
+        - $ref: "#/components/parameters/service"
+        - $ref: "#/components/parameters/where"
+        - $ref: "#/components/parameters/health"
+        - $ref: "#/components/parameters/order"
+        - $ref: "#/components/parameters/most"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -2683,22 +1893,15 @@ paths:
       operationId: postServicesByServiceBeat
       summary: Says that a service with a `ttl` is alive.
       parameters:
-        - name: service
-          in: path
-          required: true
-          description: The name of the service.
-          schema:
-            type: string
-        - name: id
-          in: query
-          required: false
-          description: "The id of the service, if that is not its name."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/service"
+        - $ref: "#/components/parameters/id"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {}
       security:
         - token:
             - write
-        - {}
       responses:
         "204":
           description: No Content
@@ -2712,16 +1915,10 @@ paths:
       operationId: getTargets
       summary: "Lists services for Prometheus, as its `http_sd_configs` read them, healthy or not."
       parameters:
-        - name: service
-          in: query
-          required: false
-          description: "The service to scrape. May be there several times. By default that is `murmur-agent`, the agents with `services.metrics`."
-          schema:
-            type: string
+        - $ref: "#/components/parameters/service"
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -2740,7 +1937,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -2755,23 +1951,14 @@ paths:
       operationId: putTagsByTag
       summary: "Gives this agent a tag, until it starts again or reads other ones. The body is its value."
       parameters:
-        - name: tag
-          in: path
-          required: true
-          description: The name of the tag.
-          schema:
-            type: string
+        - $ref: "#/components/parameters/tag"
       requestBody:
         required: true
         content:
-          application/octet-stream:
-            schema:
-              type: string
-              format: binary
+          application/octet-stream: {}
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -2806,16 +1993,10 @@ paths:
       operationId: deleteTagsByTag
       summary: Takes a tag from this agent.
       parameters:
-        - name: tag
-          in: path
-          required: true
-          description: The name of the tag.
-          schema:
-            type: string
+        - $ref: "#/components/parameters/tag"
       security:
         - token:
             - write
-        - {}
       responses:
         "200":
           description: OK
@@ -2853,7 +2034,6 @@ paths:
       security:
         - token:
             - read
-        - {}
       responses:
         "200":
           description: OK
@@ -2924,6 +2104,285 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
 components:
+  parameters:
+    If-Match:
+      name: If-Match
+      in: header
+      description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+      schema:
+        type: string
+    If-None-Match:
+      name: If-None-Match
+      in: header
+      description: The entry must have none of these versions. With `*` there must be no entry.
+      schema:
+        type: string
+    Last-Event-ID:
+      name: Last-Event-ID
+      in: header
+      description: "The same as `since`, and wins over it."
+      schema:
+        type: string
+    after:
+      name: after
+      in: query
+      description: The `next` of the page before.
+      schema:
+        type: string
+    by:
+      name: by
+      in: query
+      description: "What makes an agent better: `load`, `latency` or both with a comma between, each with its weight, such as `load:3,latency`. Without it all are equally good."
+      schema:
+        type: string
+    copies:
+      name: copies
+      in: query
+      description: "Agents that must hold the entry before the answer, this one included."
+      schema:
+        type: integer
+        minimum: 1
+        maximum: 128
+        default: 1
+    count:
+      name: count
+      in: query
+      description: How many agents.
+      schema:
+        type: integer
+        minimum: 1
+        maximum: 100
+        default: 1
+    deadline:
+      name: deadline
+      in: query
+      description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+      schema:
+        type: string
+    health:
+      name: health
+      in: query
+      description: "Which services: those that are `good`, or `any`."
+      schema:
+        type: string
+        enum:
+          - good
+          - any
+        default: good
+    id:
+      name: id
+      in: path
+      required: true
+      description: "The id of the member, as `GET /v1/members` shows it."
+      schema:
+        type: string
+    key:
+      name: key
+      in: path
+      required: true
+      description: "The key. A `/` in it may be written as it is, or as `%2F`."
+      schema:
+        type: string
+    lifetime:
+      name: lifetime
+      in: query
+      description: With `owner` the entry is there only while the agent that writes it is a live member.
+      schema:
+        type: string
+        enum:
+          - owner
+          - unlimited
+        default: unlimited
+    limit:
+      name: limit
+      in: query
+      description: The most entries of one page.
+      schema:
+        type: integer
+        minimum: 1
+        maximum: 10000
+        default: 100
+    lock:
+      name: lock
+      in: path
+      required: true
+      description: The name of the lock.
+      schema:
+        type: string
+    most:
+      name: most
+      in: query
+      description: The most services to answer.
+      schema:
+        type: integer
+        minimum: 1
+        maximum: 10000
+        default: 100
+    name:
+      name: name
+      in: path
+      required: true
+      description: "The id of the member, as `GET /v1/members` shows it."
+      schema:
+        type: string
+    of:
+      name: of
+      in: query
+      description: What to follow.
+      schema:
+        type: string
+        enum:
+          - entries
+          - members
+          - all
+        default: entries
+    order:
+      name: order
+      in: query
+      description: "The nearest first. Those that are equally near come in the same order each time, or `shuffled`."
+      schema:
+        type: string
+        enum:
+          - nearest
+          - shuffled
+        default: nearest
+    permits:
+      name: permits
+      in: query
+      description: How many sessions may hold the lock. All of them must say the same.
+      schema:
+        type: integer
+        minimum: 1
+        maximum: 256
+        default: 1
+    prefix:
+      name: prefix
+      in: query
+      description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
+      schema:
+        type: string
+    question:
+      name: question
+      in: path
+      required: true
+      description: "The id of the question, or as much of its beginning as no other question has."
+      schema:
+        type: string
+    scope:
+      name: scope
+      in: query
+      description: The scope of the keys. An entry is named by its scope and its key.
+      schema:
+        type: string
+        enum:
+          - agent
+          - group
+          - swarm
+        default: swarm
+    service:
+      name: service
+      in: path
+      required: true
+      description: The name of the service.
+      schema:
+        type: string
+    session:
+      name: session
+      in: path
+      required: true
+      description: The id of the session.
+      schema:
+        type: string
+    since:
+      name: since
+      in: query
+      description: The `id` of the last event that was received.
+      schema:
+        type: string
+    spread:
+      name: spread
+      in: query
+      description: With `zone` the agents are as far from each other as can be.
+      schema:
+        type: string
+        enum:
+          - none
+          - zone
+        default: none
+    tag:
+      name: tag
+      in: path
+      required: true
+      description: The name of the tag.
+      schema:
+        type: string
+    task:
+      name: task
+      in: query
+      description: "The name of the task. It decides between agents that are equally good, for each task in another way."
+      schema:
+        type: string
+    ttl:
+      name: ttl
+      in: query
+      description: "How long the entry stays, such as `30s`, from `1s` to `3650d`. Then it ends by itself."
+      schema:
+        type: string
+    under:
+      name: under
+      in: query
+      description: "The root that the proof leads to: that of this agent's `state`, or the one that all groups of the `swarm` share."
+      schema:
+        type: string
+        enum:
+          - state
+          - swarm
+        default: state
+    version:
+      name: version
+      in: query
+      description: "The version of a write to prove, even if the key has changed since."
+      schema:
+        type: string
+    voter:
+      name: voter
+      in: path
+      required: true
+      description: "The id of the member, as `GET /v1/members` shows it."
+      schema:
+        type: string
+    wait:
+      name: wait
+      in: query
+      description: "How long to wait for the result, such as `30s`. At most `1h`."
+      schema:
+        type: string
+        default: 0s
+    where:
+      name: where
+      in: query
+      description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+      schema:
+        type: string
+    within:
+      name: within
+      in: query
+      description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+      schema:
+        type: string
+        default: 5s
+    writers:
+      name: writers
+      in: query
+      description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+      schema:
+        type: string
+    zone:
+      name: zone
+      in: query
+      description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
+      schema:
+        type: string
   responses:
     Problem:
       description: The request was refused.
@@ -3671,7 +3130,7 @@ components:
           type: array
           items:
             type: string
-          description: "what is wrong, a line each"
+          description: "what is wrong, a line each; empty only if every shard has all its replicas caught up"
     Lock:
       description: "A lock, semaphore or leader key."
       type: object

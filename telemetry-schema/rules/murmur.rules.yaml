@@ -202,7 +202,7 @@ groups:
           severity: critical
         annotations:
           summary: "A shard of the ledger has no leader that agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) knows. Its keys cannot be read or written there."
-          description: "`./murmur ledger status` names the shard's members. More than half of them must run, and reach each other at `ledger.bind`."
+          description: "`./murmur ledger status` names the shard's members. More than half of them must run, and reach each other at `ledger.bind`. Keep every data directory: it may hold the last copy."
       - alert: MurmurLedgerDiskFails
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_ledger_troubles{murmur_ledger_cause=\"storage\"}) > 0"
         for: 1m
@@ -217,7 +217,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A shard that agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) leads lacks a member, so it bears fewer failures."
+          summary: "A shard that agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) leads has a member that is silent or behind, so it bears fewer failures."
           description: "`./murmur ledger status` there names the member. Start it again, or add an agent with `ledger.bind` to take its place."
       - alert: MurmurLedgerNearlyFull
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_ledger_troubles{murmur_ledger_cause=\"nearly_full\"}) > 0"
@@ -242,7 +242,7 @@ groups:
           severity: critical
         annotations:
           summary: "Agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) sees two ledgers in its swarm. Their keys and locks know nothing of each other."
-          description: "`./murmur ledger status` shows the ledger of each agent. Stop the agents of the wrong one, and start them without `ledger.founders` and without their folder `ledger`."
+          description: "`./murmur ledger status` shows the ledger of each agent. Stop the agents of the wrong one, move their folders `ledger` aside, and start them without `ledger.founders`. Keep those folders: they hold the only copies of that ledger's keys."
       - alert: MurmurLedgerLeadersChange
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (increase(murmur_ledger_leader_changes_total[10m])) > 5"
         for: 1m

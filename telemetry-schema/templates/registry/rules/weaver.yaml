@@ -249,7 +249,7 @@ params:
       for: 1m
       severity: critical
       summary: "A shard of the ledger has no leader that agent AGENT knows. Its keys cannot be read or written there."
-      description: "`./murmur ledger status` names the shard's members. More than half of them must run, and reach each other at `ledger.bind`."
+      description: "`./murmur ledger status` names the shard's members. More than half of them must run, and reach each other at `ledger.bind`. Keep every data directory: it may hold the last copy."
 
     - alert: MurmurLedgerDiskFails
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="storage"}) > 0
@@ -262,7 +262,7 @@ params:
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="degraded"}) > 0
       for: 5m
       severity: warning
-      summary: "A shard that agent AGENT leads lacks a member, so it bears fewer failures."
+      summary: "A shard that agent AGENT leads has a member that is silent or behind, so it bears fewer failures."
       description: "`./murmur ledger status` there names the member. Start it again, or add an agent with `ledger.bind` to take its place."
 
     - alert: MurmurLedgerNearlyFull
@@ -284,7 +284,7 @@ params:
       for: 1m
       severity: critical
       summary: "Agent AGENT sees two ledgers in its swarm. Their keys and locks know nothing of each other."
-      description: "`./murmur ledger status` shows the ledger of each agent. Stop the agents of the wrong one, and start them without `ledger.founders` and without their folder `ledger`."
+      description: "`./murmur ledger status` shows the ledger of each agent. Stop the agents of the wrong one, move their folders `ledger` aside, and start them without `ledger.founders`. Keep those folders: they hold the only copies of that ledger's keys."
 
     - alert: MurmurLedgerLeadersChange
       expr: max by (AGENT) (increase(murmur.ledger.leader_changes[10m])) > 5

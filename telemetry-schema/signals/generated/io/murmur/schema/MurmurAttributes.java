@@ -708,9 +708,9 @@ public final class MurmurAttributes {
         NOT_FOUNDED("not_founded"),
         /** An agent of the swarm belongs to another ledger. */
         OTHER_LEDGER("other_ledger"),
-        /** A replica knows no leader. */
+        /** A shard has no leader that the agent can reach. */
         NO_LEADER("no_leader"),
-        /** A member of a shard does not answer its leader. */
+        /** A member of a shard does not answer its leader, or stays behind. */
         DEGRADED("degraded"),
         /** A replica cannot write to its disk. */
         STORAGE("storage"),

@@ -11,7 +11,7 @@ import java.util.List;
  * @param name the agent's name in the swarm
  * @param zone what fails together, or empty; the replicas of a shard go to different zones
  * @param bind the only address that is listened on, by TCP; its port is not 0
- * @param advertised {@code host:port} as others reach it; it stays the same as long as the directory does
+ * @param advertised {@code host:port} as others reach it; it may differ at each start
  * @param directory a folder that only the ledger uses, also if it is not durable
  * @param durable whether the log is forced to the disk; if not, every start makes a new, empty member
  * @param founding what a new ledger is made of; an agent that finds a ledger ignores it

@@ -14,9 +14,9 @@ public record LedgerTrouble(Cause cause, int shard, String message) {
         NOT_FOUNDED,
         /** An agent of the swarm belongs to another ledger. */
         OTHER_LEDGER,
-        /** A replica here knows no leader. */
+        /** A shard has no leader that this agent can reach. */
         NO_LEADER,
-        /** A member of a shard that is led here does not answer, or a move failed. */
+        /** A member of a shard does not answer or has not caught up, or a move failed. */
         DEGRADED,
         /** A replica here has stopped or cannot write, as on a full disk. It is tried again. */
         STORAGE,

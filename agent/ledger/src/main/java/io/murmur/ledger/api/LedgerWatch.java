@@ -15,11 +15,12 @@ public interface LedgerWatch extends AutoCloseable {
 
     /**
      * Returns the next changes, or none after about a second. Call it again only when the future is done. It fails
-     * with {@code COMPACTED} if the reader is too far behind. After other failures the watch can go on.
+     * with {@code COMPACTED} if the reader is too far behind. It fails with {@code UNAVAILABLE} if a shard's leader cannot be
+     * reached within the deadline, or five seconds if that is longer; the watch can then go on.
      */
     CompletableFuture<List<Changed>> next();
 
-    /** Returns the place after all changes returned so far. */
+    /** Returns the place after all changes returned so far. It also advances past changes of other keys. */
     String cursor();
 
     @Override

@@ -1,5 +1,6 @@
 package io.murmur.ledger.link;
 
+import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.format.RecordFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -97,17 +98,32 @@ public final class PeerLinks implements AutoCloseable {
         return call(channel, request, timeout);
     }
 
-    /** Connects, asks and waits. Any failure counts as declined, so the request must bear repeating. */
+    /**
+     * Connects, asks and waits. A request that the other agent cannot parse, because its release is older, is rejected as
+     * invalid. Any other failure counts as declined, so the request must bear repeating.
+     */
     public PeerReply ask(String address, PeerRequest request, Duration timeout) {
         ManagedChannel channel = channel(address);
         if (channel == null) {
             return new PeerReply.Declined("no connection to " + address);
         }
         return call(channel, request, timeout)
-                .exceptionally(failure -> new PeerReply.Declined(address + " does not answer: "
-                        + Objects.requireNonNullElse(failure.getCause(), failure)
-                                .getMessage()))
+                .exceptionally(failure -> failed(address, failure))
                 .join();
+    }
+
+    private static PeerReply failed(String address, Throwable failure) {
+        Status status = Status.fromThrowable(failure);
+        // A status that the other side has sent has no cause.
+        if (status.getCode() == Status.Code.UNKNOWN && status.getCause() == null) {
+            return new PeerReply.Rejected(
+                    LedgerException.Reason.INVALID, address + " does not know this request; its release may be older");
+        }
+        return new PeerReply.Declined(address + " does not answer: "
+                + (status.getCode() == Status.Code.DEADLINE_EXCEEDED
+                        ? "timeout"
+                        : Objects.requireNonNullElse(failure.getCause(), failure)
+                                .getMessage()));
     }
 
     private static CompletableFuture<PeerReply> call(ManagedChannel channel, PeerRequest request, Duration timeout) {

@@ -31,4 +31,6 @@ public sealed interface PeerReply {
     record Proven(LedgerProof proof) implements PeerReply {}
 
     record Chartered(Charter charter) implements PeerReply {}
+
+    record Inspected(ReplicaReport report) implements PeerReply {}
 }

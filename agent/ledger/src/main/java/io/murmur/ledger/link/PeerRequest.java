@@ -35,4 +35,7 @@ public record PeerRequest(String to, String ledger, int shard, Body body) {
 
     /** Says that the agent was no member at this committed index. */
     public record Dismiss(long index) implements Body {}
+
+    /** Asks for the state of a replica. */
+    public record Inspect() implements Body {}
 }

@@ -6,9 +6,11 @@ import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.protocol.wire.Bytes;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -23,9 +25,14 @@ final class CardTable {
     }
 
     private static final long REPEAT_NANOS = 1_000_000_000;
+    private static final int FORGOTTEN_MAX = 1024;
 
     private final LedgerSwarm swarm;
     private final Duration memory;
+
+    /** The last addresses of agents whose cards are gone, by id. Raft may still reach a member that gossip has lost. */
+    private final SequencedMap<String, LedgerPeer> forgotten = new LinkedHashMap<>();
+
     private volatile Map<String, Seen> byName = Map.of();
     private volatile long changedNanos = System.nanoTime();
     private Bytes announced = Bytes.NONE;
@@ -55,6 +62,8 @@ final class CardTable {
         byName.forEach((name, old) -> {
             if (old.alive || old.age().compareTo(memory) < 0) {
                 next.putIfAbsent(name, new Seen(old.card, old.encoded, false, old.alive ? now : old.sinceNanos));
+            } else if (!next.containsKey(name)) {
+                rememberAddress(old.card.peer());
             }
         });
         if (!byName.keySet().containsAll(next.keySet())) {
@@ -74,6 +83,24 @@ final class CardTable {
                     .filter(_ -> card.peer().name().equals(agent.name()));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
+        }
+    }
+
+    private synchronized void rememberAddress(LedgerPeer peer) {
+        forgotten.putLast(peer.id(), peer);
+        if (forgotten.size() > FORGOTTEN_MAX) {
+            forgotten.pollFirstEntry();
+        }
+    }
+
+    /** Returns a member with the address on its latest card, or unchanged if this agent has seen none. */
+    LedgerPeer locate(LedgerPeer peer) {
+        Seen seen = byName.get(peer.name());
+        if (seen != null && seen.card.peer().equals(peer)) {
+            return seen.card.peer();
+        }
+        synchronized (this) {
+            return forgotten.getOrDefault(peer.id(), peer);
         }
     }
 

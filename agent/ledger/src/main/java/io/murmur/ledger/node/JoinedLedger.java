@@ -9,9 +9,11 @@ import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardReplica;
 import io.murmur.ledger.request.ShardLanes;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
@@ -23,6 +25,7 @@ final class JoinedLedger {
     private final RaftHost host;
     private final Charter charter;
     private final List<ReplicaSlot> slots;
+    private final List<ShardInspector> inspectors;
     private final LeaderFinder finder;
     private final ShardLanes lanes;
 
@@ -32,6 +35,9 @@ final class JoinedLedger {
         this.charter = charter;
         slots = IntStream.range(0, charter.shards())
                 .mapToObj(shard -> new ReplicaSlot(node, host, charter, shard))
+                .toList();
+        inspectors = slots.stream()
+                .map(slot -> new ShardInspector(node, charter, slot))
                 .toList();
         finder = new LeaderFinder(node, charter, slots, desk::answer);
         lanes = new ShardLanes(charter, finder, node.electionTimeouts(2));
@@ -49,6 +55,7 @@ final class JoinedLedger {
             chores.repeat("taking a snapshot", slot.shard(), LedgerTrouble.Cause.STORAGE, 500, slot::compact);
             chores.repeat("moving a replica", slot.shard(), degraded, 250, new ShardMover(node, charter, slot)::tend);
             chores.repeat("ending sessions and transactions", slot.shard(), degraded, 250, keeper::tend);
+            chores.repeat("checking the members", slot.shard(), degraded, 1000, inspectors.get(slot.shard())::monitor);
             chores.repeat("hashing", slot.shard(), degraded, 1000, keeper::tellRoot);
         }
     }
@@ -119,12 +126,41 @@ final class JoinedLedger {
         return new LedgerStatus(charter.ledger(), shards, node.troubles().all());
     }
 
+    /** Returns the status after asking the replicas of all shards. */
+    LedgerStatus inspect() {
+        List<CompletableFuture<ShardInspector.Finding>> pending = inspectors.stream()
+                .map(inspector -> CompletableFuture.supplyAsync(inspector::inspect, Thread::startVirtualThread))
+                .toList();
+        List<ShardInspector.Finding> findings =
+                pending.stream().map(CompletableFuture::join).toList();
+        List<LedgerTrouble> troubles = new ArrayList<>(node.troubles().allExcept(ShardInspector.SOURCE));
+        List<LedgerStatus.OfShard> shards = new ArrayList<>();
+        for (ReplicaSlot slot : slots) {
+            ShardInspector.Finding finding = findings.get(slot.shard());
+            shards.add(slot.replica()
+                    .map(ShardReplica::status)
+                    .orElseGet(() -> withoutReplica(slot.shard(), finding.leader(), finding.members())));
+            LedgerTrouble found = finding.trouble();
+            if (found != null) {
+                if (found.cause() == LedgerTrouble.Cause.NO_LEADER) {
+                    troubles.removeIf(local -> local.cause() == found.cause() && local.shard() == found.shard());
+                }
+                troubles.add(TroubleBoard.trouble(found.cause(), found.shard(), found.message()));
+            }
+        }
+        return new LedgerStatus(charter.ledger(), shards, troubles);
+    }
+
     private LedgerStatus.OfShard hearsay(int shard) {
         String leader = finder.leader(shard).map(LedgerPeer::name).orElse("");
         List<String> holders = node.cards().holders(charter.ledger(), shard).stream()
                 .map(LedgerPeer::name)
                 .toList();
-        return new LedgerStatus.OfShard(shard, LedgerStatus.Part.NONE, leader, holders, 0, 0, 0, 0, 0, 0, 0, 0);
+        return withoutReplica(shard, leader, holders);
+    }
+
+    private static LedgerStatus.OfShard withoutReplica(int shard, String leader, List<String> members) {
+        return new LedgerStatus.OfShard(shard, LedgerStatus.Part.NONE, leader, members, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 
     void close() {

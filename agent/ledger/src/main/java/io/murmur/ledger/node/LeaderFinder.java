@@ -44,7 +44,7 @@ final class LeaderFinder implements ShardRoutes {
         PeerRequest request = new PeerRequest(peer.id(), charter.ledger(), shard, body);
         CompletableFuture<PeerReply> sent = peer.equals(node.self())
                 ? local.apply(request).orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                : node.links().send(peer.address(), request, timeout);
+                : node.links().send(node.cards().locate(peer).address(), request, timeout);
         return sent.whenComplete((reply, failure) -> {
             if (failure != null || reply instanceof PeerReply.Declined) {
                 leaders.remove(shard, peer);

@@ -88,7 +88,8 @@ final class LedgerFounding {
         return node.file().pledge(request.founder())
                 ? new PeerReply.Done()
                 : new PeerReply.Declined(
-                        "it is pledged to an earlier founding; if that never ended, empty the founders' directories");
+                        "it is pledged to an earlier founding; start the agent that may hold that ledger, or, if it was never"
+                                + " founded, move this founder's folder \"ledger\" aside");
     }
 
     PeerReply showCharter() {

@@ -12,6 +12,7 @@ import io.murmur.ledger.link.PeerLinks;
 import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.RaftRedirects;
 import io.murmur.ledger.request.RoutedLedger;
 import io.murmur.ledger.request.ShardLanes;
 import java.io.IOException;
@@ -86,6 +87,8 @@ public final class LedgerNode implements AutoCloseable {
     private void begin() throws IOException {
         host.listen();
         node.cards().refresh(node.ownCard());
+        RaftRedirects redirects = host.redirect(node.cards()::locate);
+        chores.repeat("following addresses", -1, LedgerTrouble.Cause.DEGRADED, 250, redirects::closeOutdated);
         node.file().charter().ifPresent(this::join);
         chores.repeat(
                 "reading the swarm",
@@ -142,6 +145,20 @@ public final class LedgerNode implements AutoCloseable {
     private LedgerStatus status() {
         JoinedLedger parts = joined;
         return parts == null ? new LedgerStatus("", List.of(), node.troubles().all()) : parts.status();
+    }
+
+    /**
+     * Asks the replicas of all shards, and blocks for a few seconds at most. The result is free of troubles only if every shard
+     * has a leader and all its replicas are caught up. {@link Ledger#status} returns at once what this agent knows by itself.
+     */
+    public LedgerStatus inspect() {
+        JoinedLedger parts = joined;
+        if (parts != null) {
+            return parts.inspect();
+        }
+        List<LedgerTrouble> known = node.troubles().all();
+        LedgerTrouble unfounded = new LedgerTrouble(LedgerTrouble.Cause.NOT_FOUNDED, -1, notFounded());
+        return new LedgerStatus("", List.of(), known.isEmpty() ? List.of(unfounded) : known);
     }
 
     /** Fails the open requests, hands over the shards that are led here, and stops. The agent stays a member. */

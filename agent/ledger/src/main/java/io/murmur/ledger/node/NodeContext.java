@@ -42,6 +42,10 @@ record NodeContext(
 
     /** Asks another agent and waits. */
     PeerReply ask(LedgerPeer peer, int shard, PeerRequest.Body body) {
-        return links.ask(peer.address(), new PeerRequest(peer.id(), file.ledger(), shard, body), Duration.ofSeconds(5));
+        return ask(peer, shard, body, Duration.ofSeconds(5));
+    }
+
+    PeerReply ask(LedgerPeer peer, int shard, PeerRequest.Body body, Duration timeout) {
+        return links.ask(cards.locate(peer).address(), new PeerRequest(peer.id(), file.ledger(), shard, body), timeout);
     }
 }

@@ -47,6 +47,7 @@ final class PeerDesk {
             case PeerRequest.Follow(String prefix, long after) ->
                 atLeader(request, replica -> aside(() -> new PeerReply.Changes(replica.follow(prefix, after))));
             case PeerRequest.Prove wish -> atLeader(request, replica -> aside(() -> prove(replica, wish)));
+            case PeerRequest.Inspect _ -> atSlot(request, slot -> aside(() -> ShardInspector.reply(node, slot)));
         };
     }
 

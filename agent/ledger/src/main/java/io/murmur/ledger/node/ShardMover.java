@@ -1,7 +1,6 @@
 package io.murmur.ledger.node;
 
 import io.murmur.ledger.api.LedgerEvent;
-import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.AgentCard;
@@ -53,14 +52,6 @@ final class ShardMover {
         Map<LedgerPeer, Duration> silences =
                 leading.map(replica -> replica.group().silences()).orElse(Map.of());
         Set<LedgerPeer> silent = longerThan(silences, node.electionTimeouts(2));
-        Set<LedgerPeer> missed = longerThan(silences, node.electionTimeouts(5));
-        node.troubles()
-                .set(
-                        !missed.isEmpty(),
-                        slot.shard(),
-                        LedgerTrouble.Cause.DEGRADED,
-                        "no answer from "
-                                + missed.stream().map(LedgerPeer::name).sorted().collect(Collectors.joining(", ")));
         shunned.values().removeIf(since -> System.nanoTime() - since > replaceAfter.toNanos());
         if (leading.isEmpty() || !leading.get().group().isSettled()) {
             return;

@@ -18,11 +18,15 @@ final class TroubleBoard {
     }
 
     void raise(String source, int shard, LedgerTrouble.Cause cause, String message) {
-        LedgerTrouble trouble =
-                new LedgerTrouble(cause, shard, shard < 0 ? message : "shard " + shard + ": " + message);
+        LedgerTrouble trouble = trouble(cause, shard, message);
         if (present.put(source + shard, trouble) == null) {
             events.accept(new LedgerEvent.Troubled(trouble));
         }
+    }
+
+    /** Returns a trouble whose message names its shard. */
+    static LedgerTrouble trouble(LedgerTrouble.Cause cause, int shard, String message) {
+        return new LedgerTrouble(cause, shard, shard < 0 ? message : "shard " + shard + ": " + message);
     }
 
     void clear(String source, int shard) {
@@ -43,5 +47,11 @@ final class TroubleBoard {
 
     List<LedgerTrouble> all() {
         return List.copyOf(new TreeMap<>(present).values());
+    }
+
+    List<LedgerTrouble> allExcept(String source) {
+        Map<String, LedgerTrouble> others = new TreeMap<>(present);
+        others.keySet().removeIf(key -> key.startsWith(source));
+        return List.copyOf(others.values());
     }
 }

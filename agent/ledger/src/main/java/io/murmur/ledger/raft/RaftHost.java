@@ -22,9 +22,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -124,6 +126,11 @@ public final class RaftHost implements AutoCloseable {
                     GroupManagementRequest.newRemove(ClientId.randomId(), server.getId(), 0, id, false, false)));
         }
         CrashRepair.dropDrafts(folder(settings.directory(), charter, shard));
+    }
+
+    /** Makes Raft connect to the address that a function returns for a member. Call it once, before a replica opens. */
+    public RaftRedirects redirect(UnaryOperator<LedgerPeer> locate) {
+        return new RaftRedirects(((GrpcServicesImpl) server.getServerRpc()).getProxies(), locate);
     }
 
     /** Returns whether Raft's connection to a member works. It asks for a vote in no group, which the gate refuses. */

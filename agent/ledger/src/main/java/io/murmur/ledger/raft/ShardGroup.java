@@ -1,6 +1,7 @@
 package io.murmur.ledger.raft;
 
 import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.link.ReplicaReport;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.placement.ShardPlacement;
 import java.io.IOException;
@@ -67,6 +68,14 @@ public final class ShardGroup {
 
     public long commitIndex() {
         return division.getRaftLog().getLastCommittedIndex();
+    }
+
+    /** Returns the commit indexes of the members, which the leader passes on with its heartbeats. */
+    public List<ReplicaReport.MemberCommit> commits() {
+        return division.getCommitInfos().stream()
+                .map(info ->
+                        new ReplicaReport.MemberCommit(info.getServer().getId().toStringUtf8(), info.getCommitIndex()))
+                .toList();
     }
 
     public LedgerStatus.Part part() {

@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 
 /** A watch: at most one open question to the leader of each shard. A slow reader therefore costs no memory. */
 final class PrefixWatch implements LedgerWatch {
+    /** A short deadline for requests must not make every election interrupt a watch. */
+    private static final Duration DEADLINE_MIN = Duration.ofSeconds(5);
+
     private final ShardLanes lanes;
     private final String prefix;
     private final Duration deadline;
@@ -28,7 +31,7 @@ final class PrefixWatch implements LedgerWatch {
     PrefixWatch(ShardLanes lanes, String prefix, String cursor, List<Long> present, Duration deadline) {
         this.lanes = lanes;
         this.prefix = prefix;
-        this.deadline = deadline;
+        this.deadline = deadline.compareTo(DEADLINE_MIN) < 0 ? DEADLINE_MIN : deadline;
         this.positions = new ArrayList<>(present);
         if (!cursor.isEmpty()) {
             String[] parts = cursor.split("\\.", -1);

@@ -98,6 +98,11 @@ public final class LedgerCluster implements AutoCloseable {
         return ports.computeIfAbsent(name, _ -> freePort());
     }
 
+    /** Gives agents other ports for their next start. */
+    void move(String... names) {
+        ports.keySet().removeAll(List.of(names));
+    }
+
     void start(String... names) throws IOException {
         for (String name : names) {
             var bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), port(name));
@@ -133,6 +138,15 @@ public final class LedgerCluster implements AutoCloseable {
 
     LedgerStatus status(String name) {
         return requireNonNull(running.get(name)).ledger().status();
+    }
+
+    /** Returns the troubles that an agent finds when it asks all replicas. */
+    String inspect(String name) {
+        return String.join(
+                "\n",
+                requireNonNull(running.get(name)).inspect().troubles().stream()
+                        .map(trouble -> trouble.message())
+                        .toList());
     }
 
     boolean reports(String name, String words) {

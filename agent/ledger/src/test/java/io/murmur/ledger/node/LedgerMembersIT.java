@@ -68,7 +68,7 @@ class LedgerMembersIT {
     }
 
     @Test
-    void aDeadMemberIsReplacedAndItsSessionsLastUntilTheyExpire(@TempDir Path folder) throws IOException {
+    void aDeadMemberIsReplacedAndItsSessionsEnd(@TempDir Path folder) throws IOException {
         // The snapshot must also arrive in a directory that is named by a relative path and a link.
         Path link = Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("disk")));
         try (LedgerCluster cluster =
@@ -77,13 +77,13 @@ class LedgerMembersIT {
                     Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofSeconds(1), 10);
             cluster.durable = false;
             cluster.start("a", "b", "c");
-            long lasting = cluster.at("c").openSession(Duration.ofHours(1)).join();
+            cluster.at("c").openSession(Duration.ofHours(1)).join();
             cluster.at("a").openSession(Duration.ofSeconds(1)).join();
             count(cluster.at("a"), 20);
             cluster.stop("c");
             cluster.await(
-                    "the short session expires",
-                    () -> cluster.status("a").shards().getFirst().sessions() == 1);
+                    "both sessions end",
+                    () -> cluster.status("a").shards().getFirst().sessions() == 0);
             assertEquals(
                     List.of("a", "b", "c"),
                     cluster.status("a").shards().getFirst().members());
@@ -96,7 +96,6 @@ class LedgerMembersIT {
                     () -> !cluster.seen(LedgerEvent.SnapshotInstalled.class).isEmpty());
             cluster.stop("a");
             assertEquals(text("20"), cluster.at("d").get("n").join().value());
-            assertEquals("c", cluster.at("d").renewSession(lasting).join().owner());
         }
     }
 

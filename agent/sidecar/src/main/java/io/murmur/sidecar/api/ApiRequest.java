@@ -27,7 +27,8 @@ final class ApiRequest {
     private final HttpHeaders headers;
     private final byte[] body;
     private final Creation creation;
-    private final @Nullable Route route;
+    private final int keyBegins;
+    private final int keyEnds;
 
     private ApiRequest(
             Caller caller,
@@ -37,7 +38,8 @@ final class ApiRequest {
             HttpHeaders headers,
             byte[] body,
             Creation creation,
-            @Nullable Route route) {
+            int keyBegins,
+            int keyEnds) {
         this.caller = caller;
         this.method = method;
         this.path = path;
@@ -45,7 +47,8 @@ final class ApiRequest {
         this.headers = headers;
         this.body = body;
         this.creation = creation;
-        this.route = route;
+        this.keyBegins = keyBegins;
+        this.keyEnds = keyEnds;
     }
 
     static ApiRequest of(Caller caller, FullHttpRequest request, Target target, Creation creation) throws Refused {
@@ -58,7 +61,8 @@ final class ApiRequest {
                 request.headers(),
                 body,
                 creation,
-                null);
+                0,
+                target.path().length());
     }
 
     private static Map<String, List<String>> parameters(@Nullable String query) throws Refused {
@@ -74,7 +78,9 @@ final class ApiRequest {
 
     /** Returns this request for the handler of a route, which reads the key from the path. */
     ApiRequest by(Route route) {
-        return new ApiRequest(caller, method, path, parameters, headers, body, creation, route);
+        int begins = route.prefix().length();
+        int ends = path.length() - (begins == path.length() ? 0 : route.suffix().length());
+        return new ApiRequest(caller, method, path, parameters, headers, body, creation, begins, ends);
     }
 
     Caller caller() {
@@ -105,8 +111,6 @@ final class ApiRequest {
     }
 
     byte[] body() {
-        assert route == null || route.reads() != null
-                : route.path() + " must declare its body with reads or readsBytes";
         return body;
     }
 
@@ -190,10 +194,7 @@ final class ApiRequest {
 
     /** Decodes what stands in the path for the name in braces. A slash in it needs no escape. */
     byte[] key() throws Refused {
-        int begins = route == null ? 0 : route.prefix().length();
-        int suffix =
-                route == null || begins == path.length() ? 0 : route.suffix().length();
-        return percentDecoded(path.substring(begins, path.length() - suffix));
+        return percentDecoded(path.substring(keyBegins, keyEnds));
     }
 
     private static byte[] percentDecoded(String text) throws Refused {

@@ -110,7 +110,7 @@ public final class LedgerDocuments {
      *
      * @param ledger its id; empty until it is founded
      * @param shards all of them
-     * @param troubles what is wrong, a line each
+     * @param troubles what is wrong, a line each; empty only if every shard has all its replicas caught up
      */
     public record LedgerStatusDocument(String ledger, List<ShardDocument> shards, List<String> troubles) {}
 

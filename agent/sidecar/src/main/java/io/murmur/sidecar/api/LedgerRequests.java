@@ -145,7 +145,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
     }
 
     ApiResponse status() {
-        LedgerStatus status = calls.ledger().status();
+        LedgerStatus status = calls.host().inspect();
         return ApiResponse.json(
                 200,
                 new LedgerStatusDocument(

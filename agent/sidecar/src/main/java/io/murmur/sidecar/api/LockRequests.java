@@ -28,8 +28,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
 
     ApiResponse open(String owner) throws Refused {
         Duration ttl = LedgerCalls.time(request, LedgerRoutes.TTL, LedgerLimits.TTL_MIN, LedgerLimits.TTL_MAX);
-        boolean lockDelay = Boolean.parseBoolean(request.choice(LedgerRoutes.LOCK_DELAY));
-        long session = calls.ask(ledger -> ledger.openSession(ttl, lockDelay));
+        long session = calls.ask(ledger -> ledger.openSession(ttl));
         return ApiResponse.json(200, SessionDocument.of(new LedgerSession(session, owner, ttl)));
     }
 
@@ -40,8 +39,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
 
     ApiResponse end() throws Refused {
         long session = session(LedgerCalls.name(request));
-        boolean force = Boolean.parseBoolean(request.choice(LedgerRoutes.FORCE));
-        calls.ask(ledger -> force ? ledger.closeSession(session) : ledger.revokeSession(session));
+        calls.ask(ledger -> ledger.closeSession(session));
         return ApiResponse.nothing();
     }
 

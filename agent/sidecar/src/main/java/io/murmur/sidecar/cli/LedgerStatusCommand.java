@@ -8,7 +8,8 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "status",
-        description = "Show the shards with their leaders and members. Exits with 1 if there is a trouble.")
+        description =
+                "Show the shards with their leaders and members. Exits with 0 only if all replicas are caught up.")
 final class LedgerStatusCommand extends ApiCommand {
     @Override
     public Integer call() {

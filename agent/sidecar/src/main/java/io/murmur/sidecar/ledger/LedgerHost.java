@@ -7,6 +7,7 @@ import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerRoot;
 import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.node.LedgerNode;
 import io.murmur.protocol.state.Scope;
@@ -115,6 +116,11 @@ public final class LedgerHost implements AutoCloseable {
     public Ledger ledger() {
         String traceparent = signals == null ? "" : signals.traceparent();
         return traceparent.isEmpty() ? member.ledger() : member.ledger().traced(traceparent);
+    }
+
+    /** Asks the replicas of all shards for their state, and waits for them. */
+    public LedgerStatus inspect() {
+        return member.inspect();
     }
 
     public LedgerRoots roots() {

@@ -1,0 +1,147 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.ReplicaReport;
+import io.murmur.ledger.placement.LedgerPeer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The replies of a shard's replicas, and what follows from them.
+ *
+ * <p>An agent of an earlier release sends no report, and only names its leader. Its progress is taken from the commit
+ * indexes that other replicas have heard of.
+ *
+ * @param replicas how many members the shard should have
+ * @param replies of each agent that was asked: {@code Inspected}, {@code Elsewhere} from an earlier release, or a refusal
+ */
+record ShardCensus(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) {
+
+    /** Returns the agent that claims to lead. If several do, it is the one with the highest term. */
+    Optional<LedgerPeer> leader() {
+        return replies.keySet().stream()
+                .filter(peer -> follows(peer, peer))
+                .max(Comparator.comparingLong(peer ->
+                        reportsUnder(peer).mapToLong(ReplicaReport::term).max().orElse(0)));
+    }
+
+    /** Returns the members that the best report names. Without a report, they are the agents that follow the leader. */
+    List<LedgerPeer> members() {
+        return reference()
+                .map(ReplicaReport::members)
+                .orElseGet(() -> leader().stream()
+                        .flatMap(leader -> replies.keySet().stream().filter(peer -> follows(peer, leader)))
+                        .sorted(Comparator.comparing(LedgerPeer::id))
+                        .toList());
+    }
+
+    /** Returns the index that a replica must reach to be caught up. */
+    long commitIndex() {
+        return reports().mapToLong(ReplicaReport::commitIndex).max().orElse(0);
+    }
+
+    /** Returns whether a member follows the leader, but has not reached an index yet. */
+    boolean hasLaggingMember(long index) {
+        return leader().filter(leader ->
+                        members().stream().anyMatch(member -> follows(member, leader) && isBehind(member, index)))
+                .isPresent();
+    }
+
+    /** Returns what is wrong, unless the shard has a leader and all its replicas have reached an index. */
+    Optional<LedgerTrouble> trouble(long index) {
+        Optional<LedgerPeer> leader = leader();
+        if (leader.isEmpty()) {
+            return Optional.of(new LedgerTrouble(LedgerTrouble.Cause.NO_LEADER, shard, withoutLeader()));
+        }
+        List<LedgerPeer> members = members();
+        List<String> problems = new ArrayList<>();
+        members.forEach(member -> problem(member, leader.get(), index).ifPresent(problems::add));
+        if (members.size() < replicas) {
+            problems.add("it has " + members.size() + " of " + replicas + " replicas");
+        }
+        if (reference().filter(report -> !report.settled()).isPresent()) {
+            problems.add("a replica is moving");
+        }
+        return problems.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new LedgerTrouble(LedgerTrouble.Cause.DEGRADED, shard, String.join("; ", problems)));
+    }
+
+    private Optional<String> problem(LedgerPeer member, LedgerPeer leader, long index) {
+        if (!isRunning(member)) {
+            return Optional.of(
+                    replies.get(member) instanceof PeerReply.Declined(String why)
+                            ? why
+                            : "no answer from " + member.name());
+        }
+        if (!follows(member, leader)) {
+            return Optional.of(member.name() + " does not follow the leader " + leader.name());
+        }
+        return isBehind(member, index) ? Optional.of(member.name() + " has not caught up") : Optional.empty();
+    }
+
+    private String withoutLeader() {
+        List<LedgerPeer> members = members();
+        List<LedgerPeer> running = (members.isEmpty() ? replies.keySet() : members)
+                .stream().filter(this::isRunning).toList();
+        if (2 * running.size() > (members.isEmpty() ? replicas : members.size())) {
+            return "no leader is elected, although a majority of its replicas run";
+        }
+        String names = running.stream().map(LedgerPeer::name).sorted().collect(Collectors.joining(", "));
+        return "no leader, and " + (running.isEmpty() ? "no replica answers" : "replicas answer only at " + names)
+                + "; start the other members, and keep every data directory, because it may hold the last copy;"
+                + " if their disks are lost, see murmur ledger recover and murmur ledger restore";
+    }
+
+    private boolean isRunning(LedgerPeer peer) {
+        return report(peer).isPresent() || replies.get(peer) instanceof PeerReply.Elsewhere;
+    }
+
+    private boolean follows(LedgerPeer peer, LedgerPeer leader) {
+        return replies.get(peer) instanceof PeerReply.Elsewhere(LedgerPeer named)
+                ? named.equals(leader)
+                : report(peer)
+                        .filter(report -> report.leader().equals(leader.id()))
+                        .isPresent();
+    }
+
+    private boolean isBehind(LedgerPeer member, long index) {
+        OptionalLong reached = report(member)
+                .map(report -> OptionalLong.of(report.appliedIndex()))
+                .orElseGet(() -> reports()
+                        .flatMap(report -> report.commits().stream())
+                        .filter(commit -> commit.member().equals(member.id()))
+                        .mapToLong(ReplicaReport.MemberCommit::index)
+                        .max());
+        return reached.orElse(0) < index;
+    }
+
+    /** Returns the leader's report, or else the most recent one that names members. */
+    private Optional<ReplicaReport> reference() {
+        return leader().flatMap(this::report)
+                .or(() -> reports()
+                        .filter(report -> !report.members().isEmpty())
+                        .max(Comparator.comparingLong(ReplicaReport::commitIndex)));
+    }
+
+    private Stream<ReplicaReport> reportsUnder(LedgerPeer leader) {
+        return reports().filter(report -> report.leader().equals(leader.id()));
+    }
+
+    private Stream<ReplicaReport> reports() {
+        return replies.keySet().stream().flatMap(peer -> report(peer).stream());
+    }
+
+    private Optional<ReplicaReport> report(LedgerPeer peer) {
+        return replies.get(peer) instanceof PeerReply.Inspected(ReplicaReport report)
+                ? Optional.of(report)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,192 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.link.ReplicaReport;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.raft.ShardGroup;
+import io.murmur.ledger.raft.ShardReplica;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the replicas of one shard for their state. It writes nothing to the log. */
+final class ShardInspector {
+    static final String SOURCE = "inspection";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** A follower learns of a commit with the next heartbeat, so it gets this long to catch up. */
+    private static final long CATCH_UP_NANOS = 3_000_000_000L;
+
+    private static final long POLL_NANOS = 100_000_000;
+    private static final long RECONNECT_NANOS = 250_000_000;
+
+    /** The outcome of one inspection. The leader is empty if there is none. */
+    record Finding(
+            String leader, List<String> members, @Nullable LedgerTrouble trouble) {}
+
+    private final NodeContext node;
+    private final Charter charter;
+    private final ReplicaSlot slot;
+    private volatile @Nullable LedgerPeer lastLeader;
+    private long healthyNanos = System.nanoTime();
+
+    ShardInspector(NodeContext node, Charter charter, ReplicaSlot slot) {
+        this.node = node;
+        this.charter = charter;
+        this.slot = slot;
+    }
+
+    /** Returns this agent's reply to {@link PeerRequest.Inspect}. It never waits for the state machine. */
+    static PeerReply reply(NodeContext node, ReplicaSlot slot) {
+        Optional<ShardReplica> running =
+                slot.replica().filter(replica -> replica.failure().isEmpty() && !replica.isClosed());
+        if (running.isEmpty()) {
+            return new PeerReply.Declined("its replica is not running");
+        }
+        ShardGroup group = running.get().group();
+        LedgerStatus.OfShard status = running.get().status();
+        String leader = group.leader()
+                .filter(peer -> !peer.equals(node.self()) || group.isLedHere())
+                .map(LedgerPeer::id)
+                .orElse("");
+        return new PeerReply.Inspected(new ReplicaReport(
+                leader,
+                status.term(),
+                group.members(),
+                group.isSettled(),
+                status.commitIndex(),
+                status.appliedIndex(),
+                group.commits()));
+    }
+
+    /**
+     * Keeps the shard's trouble up to date. A leader watches its followers, and an agent without a replica watches that
+     * there is a leader. A follower notices a missing leader by itself. One thread calls it.
+     */
+    void monitor() {
+        LedgerTrouble trouble = null;
+        if (slot.leading().isPresent()) {
+            trouble = inspect().trouble();
+        } else if (!isMember() && !hasLeader()) {
+            trouble = Optional.ofNullable(inspect().trouble())
+                    .filter(found -> found.cause() == LedgerTrouble.Cause.NO_LEADER)
+                    .orElse(null);
+        }
+        if (trouble == null) {
+            healthyNanos = System.nanoTime();
+            node.troubles().clear(SOURCE, slot.shard());
+        } else if (System.nanoTime() - healthyNanos > node.electionTimeouts(5).toNanos()) {
+            node.troubles().raise(SOURCE, slot.shard(), trouble.cause(), trouble.message());
+        }
+    }
+
+    private boolean isMember() {
+        return slot.replica()
+                .filter(replica -> replica.group().part() != LedgerStatus.Part.JOINING)
+                .isPresent();
+    }
+
+    private boolean hasLeader() {
+        LedgerPeer known = lastLeader;
+        return known != null && census(askAll(List.of(known))).leader().isPresent();
+    }
+
+    /** Checks that every member has applied all that was committed when the call began. It takes seconds at most. */
+    Finding inspect() {
+        long began = System.nanoTime();
+        Map<LedgerPeer, PeerReply> replies = new HashMap<>(askAll(candidates()));
+        // A connection that has failed before refuses one request while it is opened again.
+        if (replies.values().stream().anyMatch(PeerReply.Declined.class::isInstance)
+                && System.nanoTime() - began < TIMEOUT.toNanos() / 2) {
+            LockSupport.parkNanos(RECONNECT_NANOS);
+            replies.putAll(askAll(replies.keySet()));
+        }
+        replies.putAll(askAll(census(replies).members().stream()
+                .filter(member -> !replies.containsKey(member))
+                .toList()));
+        long index = census(replies).commitIndex();
+        while (census(replies).hasLaggingMember(index) && System.nanoTime() - began < CATCH_UP_NANOS) {
+            LockSupport.parkNanos(POLL_NANOS);
+            replies.putAll(askAll(replies.keySet().stream()
+                    .filter(peer -> !(replies.get(peer) instanceof PeerReply.Declined))
+                    .toList()));
+        }
+        ShardCensus census = census(replies);
+        lastLeader = census.leader().orElse(null);
+        return new Finding(
+                census.leader().map(LedgerPeer::name).orElse(""),
+                census.members().stream().map(LedgerPeer::name).toList(),
+                census.trouble(index).orElse(null));
+    }
+
+    private ShardCensus census(Map<LedgerPeer, PeerReply> replies) {
+        return new ShardCensus(slot.shard(), charter.replicas(), replies);
+    }
+
+    private Set<LedgerPeer> candidates() {
+        Set<LedgerPeer> known = new HashSet<>();
+        slot.replica().ifPresent(replica -> known.addAll(replica.group().members()));
+        if (known.isEmpty()) {
+            known.addAll(node.cards().holders(charter.ledger(), slot.shard()));
+            Optional.ofNullable(lastLeader).ifPresent(known::add);
+        }
+        return known.isEmpty() ? Set.copyOf(charter.members().get(slot.shard())) : known;
+    }
+
+    private Map<LedgerPeer, PeerReply> askAll(Collection<LedgerPeer> peers) {
+        Map<LedgerPeer, PeerReply> replies = new ConcurrentHashMap<>();
+        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
+            peers.forEach(peer -> together.execute(() -> replies.put(peer, explain(peer, ask(peer)))));
+        }
+        return replies;
+    }
+
+    private PeerReply ask(LedgerPeer peer) {
+        if (peer.equals(node.self())) {
+            return reply(node, slot);
+        }
+        PeerReply reply = node.ask(peer, slot.shard(), new PeerRequest.Inspect(), TIMEOUT);
+        if (!(reply instanceof PeerReply.Rejected)) {
+            return reply;
+        }
+        // An earlier release cannot parse that request. To this one, a follower names its leader and a leader objects.
+        reply = node.ask(peer, slot.shard(), new PeerRequest.Follow("", -1), TIMEOUT);
+        return switch (reply) {
+            case PeerReply.Rejected it
+            when it.reason() == LedgerException.Reason.COMPACTED -> new PeerReply.Elsewhere(peer);
+            case PeerReply.Rejected it -> new PeerReply.Declined(it.message());
+            default -> reply;
+        };
+    }
+
+    /** Turns a refusal into a phrase that names the agent. */
+    private PeerReply explain(LedgerPeer peer, PeerReply reply) {
+        if (!(reply instanceof PeerReply.Declined(String why))) {
+            return reply;
+        }
+        boolean replaced = node.cards()
+                .named(peer.name())
+                .filter(seen -> !seen.card().peer().equals(peer))
+                .isPresent();
+        return new PeerReply.Declined(
+                replaced
+                        ? peer.name() + " has lost its replica, and has not received a new one yet"
+                        : "no answer from the replica at " + peer.name() + " (" + why + ")");
+    }
+}
