@@ -1,7 +1,9 @@
 package io.murmur.client;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -16,7 +18,7 @@ final class TrustedAuthorities {
     private TrustedAuthorities() {}
 
     static SSLContext in(Path file) {
-        try (InputStream pem = Files.newInputStream(file)) {
+        try (InputStream pem = new ByteArrayInputStream(withoutMarks(Files.readAllBytes(file)))) {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
             for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
@@ -33,5 +35,12 @@ final class TrustedAuthorities {
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException("cannot trust the authorities in " + file + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Removes the byte order mark that Windows tools put before a certificate in PEM. The JDK would skip that certificate. */
+    private static byte[] withoutMarks(byte[] content) {
+        return new String(content, StandardCharsets.ISO_8859_1)
+                .replaceAll("(?md)^\u00EF\u00BB\u00BF(?=-----BEGIN)", "")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 }

@@ -74,11 +74,17 @@ public final class ConfigReader {
     public static Config read(
             String name, String document, Map<String, Setting> options, Map<String, String> environment)
             throws ConfigException {
-        ConfigReader reader = new ConfigReader(options, environment);
-        Config config = reader.binder.bind(Config.DEFAULT, Yaml.read(name, document), "");
-        config = reader.override(config, "");
-        if (!reader.binder.problems().isEmpty()) {
-            throw new ConfigException(reader.binder.problems());
+        try {
+            return new ConfigReader(options, environment).bind(Yaml.read(name, document));
+        } catch (ConfigException e) {
+            throw new ConfigException(LookalikeSpaces.explain(name, document, e.problems()));
+        }
+    }
+
+    private Config bind(Yaml document) throws ConfigException {
+        Config config = override(binder.bind(Config.DEFAULT, document, ""), "");
+        if (!binder.problems().isEmpty()) {
+            throw new ConfigException(binder.problems());
         }
         return config;
     }

@@ -23,6 +23,15 @@ public final class ControlCharacters {
         return escape(text, "\n\t");
     }
 
+    /** Names a character in a message: in quotes if it is visible ASCII, and else by its code point and Unicode name. */
+    public static String name(int codePoint) {
+        if (codePoint > ' ' && codePoint <= '~') {
+            return "'" + (char) codePoint + "'";
+        }
+        String name = Character.getName(codePoint);
+        return "U+%04X".formatted(codePoint) + (name == null ? "" : " " + name);
+    }
+
     private static String escape(String text, String kept) {
         StringBuilder escaped = new StringBuilder(text.length());
         int i = 0;

@@ -10,50 +10,73 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 
-/** Reads the text of a configuration, whichever editor saved it: UTF-8, or the encoding of its byte-order mark. */
-final class TextFile {
-    private static final char MARK = '\uFEFF';
+/** Decodes text that people save, whichever editor they use: UTF-8, or the encoding of its byte order mark. */
+public final class TextFile {
+    private static final String MARK = "\uFEFF";
 
     private TextFile() {}
 
+    /** Reads a configuration. */
     static String read(Path file) throws ConfigException {
         try {
             if (Files.isDirectory(file)) {
                 throw refused(file, 0, "is a folder");
             }
-            return decode(file, Files.readAllBytes(file));
+            return decode(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
             throw refused(file, 0, "there is no such file");
         } catch (AccessDeniedException e) {
             throw refused(file, 0, "this user may not read it");
+        } catch (EncodingException e) {
+            throw refused(file, e.line(), String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw refused(file, 0, "cannot be read: " + e.getMessage());
         }
     }
 
-    private static String decode(Path file, byte[] bytes) throws ConfigException {
-        Charset charset = marked(bytes);
+    /** Returns the lines of a file. */
+    public static List<String> lines(Path file) throws IOException {
+        return decode(Files.readAllBytes(file)).lines().toList();
+    }
+
+    /** Returns the text without byte order marks. A concatenation of files has one at the start of each. */
+    public static String decode(byte[] bytes) throws EncodingException {
+        Charset charset = charset(bytes);
         if (charset.equals(StandardCharsets.UTF_8) && hasZero(bytes)) {
-            throw refused(file, 0, "is no UTF-8 text, perhaps UTF-16 without a byte-order mark: save it as UTF-8");
+            throw new EncodingException(
+                    0, "is no UTF-8 text, perhaps UTF-16 without a byte-order mark: save it as UTF-8");
         }
         ByteBuffer input = ByteBuffer.wrap(bytes);
         try {
-            String text = charset.newDecoder().decode(input).toString();
-            return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
+            return withoutMark(charset.newDecoder().decode(input).toString()).replace("\n" + MARK, "\n");
         } catch (CharacterCodingException e) {
             int line = 1;
             for (int i = 0; i < input.position(); i++) {
                 line += bytes[i] == '\n' ? 1 : 0;
             }
-            throw refused(
-                    file,
-                    line,
-                    "is not " + charset + ", perhaps of a code page such as windows-1252: save it as UTF-8");
+            throw new EncodingException(
+                    line, "is not " + charset + ", perhaps of a code page such as windows-1252: save it as UTF-8");
         }
     }
 
-    private static Charset marked(byte[] bytes) {
+    /** Returns a text without its leading byte order mark, as in a variable that was filled from a file. */
+    public static String withoutMark(String text) {
+        return text.startsWith(MARK) ? text.substring(1) : text;
+    }
+
+    /** Returns text as plain UTF-8, and other content unchanged. It is for files that may be either, such as PEM or DER. */
+    public static byte[] normalize(byte[] bytes) {
+        try {
+            return decode(bytes).getBytes(StandardCharsets.UTF_8);
+        } catch (EncodingException e) {
+            return bytes;
+        }
+    }
+
+    /** Returns the encoding of a file with this content. */
+    public static Charset charset(byte[] bytes) {
         int first = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF);
         return switch (first) {
             case 0xFEFF -> StandardCharsets.UTF_16BE;

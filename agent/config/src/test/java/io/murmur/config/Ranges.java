@@ -45,6 +45,7 @@ final class Ranges {
             case Double number -> numbers(path, Math.round(number * 100), HUNDREDTHS);
             case Span span -> numbers(path, span.nanos() / MILLI, MILLIS);
             case Size size -> numbers(path, size.bytes(), BYTES);
+            case Boolean _ -> Scalars.expected(boolean.class);
             case List<?> _ -> "a list";
             default -> Scalars.expected(standard.getClass());
         };

@@ -46,6 +46,17 @@ class TextFileTest {
     }
 
     @Test
+    void aNoBreakSpaceIsNamedWhereItBreaksTheFile() throws Exception {
+        for (String text : List.of("swarm:\n  id:\u00A0shop\n", "agent:\n  name:\u00A0ada\n  zone: eu\n")) {
+            String message = refused(file(text, StandardCharsets.UTF_8));
+            assertTrue(message.matches("(?s)[^\n]*murmur.yaml:2:\\d+: U\\+00A0 NO-BREAK SPACE .*"), message);
+        }
+        Path within = file("agent:\n  name: Main\u00A0Office\n", StandardCharsets.UTF_8);
+        assertEquals(
+                "Main\u00A0Office", ConfigReader.read(within, Map.of()).agent().name());
+    }
+
+    @Test
     void aFileThatIsNotThereIsToldSo() {
         assertTrue(refused(folder.resolve("no.yaml")).endsWith("no.yaml: there is no such file"));
         assertTrue(refused(folder).endsWith("is a folder"));

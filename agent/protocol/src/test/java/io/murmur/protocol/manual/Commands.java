@@ -102,7 +102,12 @@ public final class Commands {
                         + (option.arity().max() == 0 ? "" : " " + label(option))
                 : "`" + label((PositionalParamSpec) argument) + "`";
         String words = cell(String.join(" ", argument.description()));
-        return "| %s | %s%s |\n".formatted(name, words, argument.isOption() && argument.required() ? " Required." : "");
+        return "| %s | %s%s |\n".formatted(name, words, isRequired(argument) ? " Required." : "");
+    }
+
+    /** Picocli marks every option of an exclusive group as required, even if the group is optional. */
+    private static boolean isRequired(ArgSpec argument) {
+        return argument.isOption() && argument.required() && argument.group() == null;
     }
 
     private static String label(ArgSpec argument) {

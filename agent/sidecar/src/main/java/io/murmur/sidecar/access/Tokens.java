@@ -1,7 +1,8 @@
 package io.murmur.sidecar.access;
 
+import io.murmur.config.EncodingException;
+import io.murmur.config.TextFile;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -77,13 +78,13 @@ public final class Tokens {
                     && !Collections.disjoint(Files.getPosixFilePermissions(file), OPEN)) {
                 throw new IOException("others may write to " + file + "; mend it by: chmod go-w " + file);
             }
-            return Files.readAllLines(file);
+            return TextFile.lines(file);
         } catch (AccessDeniedException e) {
             throw new IOException("this user may not read " + file, e);
         } catch (NoSuchFileException e) {
             throw new IOException("there is no file " + file + " with tokens; `murmur token` makes one", e);
-        } catch (CharacterCodingException e) {
-            throw new IOException(file + " is no UTF-8 text", e);
+        } catch (EncodingException e) {
+            throw new IOException(e.about(file), e);
         }
     }
 

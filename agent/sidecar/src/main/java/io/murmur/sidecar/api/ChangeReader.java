@@ -67,11 +67,8 @@ final class ChangeReader {
     @SuppressWarnings("ConstantValue") // JSON may leave out what a document needs
     private static List<WantedChange> parse(byte[] body) throws Refused {
         try {
-            String text = new String(body, StandardCharsets.UTF_8);
-            ChangesDocument document = Json.readStrictly(text, ChangesDocument.class);
-            if (document != null
-                    && document.changes() != null
-                    && document.changes().stream().noneMatch(Objects::isNull)) {
+            ChangesDocument document = Json.readStrictly(body, ChangesDocument.class);
+            if (document.changes() != null && document.changes().stream().noneMatch(Objects::isNull)) {
                 return document.changes();
             }
         } catch (IllegalArgumentException e) {

@@ -2,11 +2,9 @@ package io.murmur.sidecar.api;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.murmur.config.EncodingException;
+import io.murmur.config.TextFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -38,13 +36,6 @@ public final class Json {
     };
 
     private Json() {}
-
-    /** Jackson's data binding, which only reading needs. */
-    private static final class Binding {
-        private static final ObjectMapper MAPPER = JsonMapper.builder()
-                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .build();
-    }
 
     /** Returns a document: a record of texts, numbers, booleans, records, lists of these, and texts by name. What is null is left out. */
     public static byte[] bytes(Object document) {
@@ -105,33 +96,42 @@ public final class Json {
     }
 
     /**
-     * Reads a document in which no field may be unknown, since a misspelt one must not be ignored.
+     * Reads a user's document in which no field may be unknown or repeated, since a misspelt one must not be ignored.
      *
-     * @throws IllegalArgumentException if the text is not one of that type
+     * @throws JsonException if the text is not one of that type
      */
     public static <T> T readStrictly(String text, Class<T> type) {
-        try {
-            return Binding.MAPPER
-                    .readerFor(type)
-                    .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-                    .readValue(text);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(e.getOriginalMessage(), e);
-        }
+        return JsonReader.STRICT_INPUT.read(text, type);
+    }
+
+    /** Reads the same from the body of a request, or the content of a file. */
+    public static <T> T readStrictly(byte[] content, Class<T> type) {
+        return readStrictly(decode(content), type);
     }
 
     /**
-     * Reads a document.
+     * Reads a user's document from the body of a request or the content of a file, and ignores unknown fields.
      *
-     * @throws IllegalArgumentException if the text is not one of that type
+     * @throws JsonException if the content is not one of that type
+     */
+    public static <T> T read(byte[] content, Class<T> type) {
+        return JsonReader.INPUT.read(decode(content), type);
+    }
+
+    /**
+     * Reads an agent's response, and ignores unknown fields.
+     *
+     * @throws JsonException if the text is not one of that type
      */
     public static <T> T read(String text, Class<T> type) {
+        return JsonReader.RESPONSES.read(text, type);
+    }
+
+    private static String decode(byte[] content) {
         try {
-            return Binding.MAPPER.readValue(text, type);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("not a " + type.getSimpleName() + ": " + e.getOriginalMessage(), e);
+            return TextFile.decode(content);
+        } catch (EncodingException e) {
+            throw new JsonException(e.about("the document"));
         }
     }
 }

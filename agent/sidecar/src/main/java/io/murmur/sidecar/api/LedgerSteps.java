@@ -54,11 +54,7 @@ final class LedgerSteps {
 
     private static List<StepDocument> documents(byte[] body) throws Refused {
         try {
-            String text = given(Documents.text(body), "text in UTF-8");
-            return given(
-                    given(Json.readStrictly(text, TransactionDocument.class), "an object")
-                            .steps(),
-                    "steps");
+            return given(Json.readStrictly(body, TransactionDocument.class).steps(), "steps");
         } catch (IllegalArgumentException e) {
             throw new Refused(Problem.badRequest("the body is no transaction: " + e.getMessage()));
         }
@@ -101,10 +97,15 @@ final class LedgerSteps {
     }
 
     private static Bytes value(StepDocument step, String needed) {
-        return Bytes.of(
-                step.value() != null
-                        ? step.value().getBytes(StandardCharsets.UTF_8)
-                        : Base64.getDecoder().decode(given(step.valueBase64(), needed)));
+        if (step.value() != null) {
+            return Bytes.of(step.value().getBytes(StandardCharsets.UTF_8));
+        }
+        String encoded = given(step.valueBase64(), needed);
+        try {
+            return Bytes.of(Base64.getDecoder().decode(encoded));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("valueBase64 is not Base64", e);
+        }
     }
 
     private static <T> T given(@Nullable T field, String name) {

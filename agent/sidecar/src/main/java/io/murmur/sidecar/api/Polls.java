@@ -242,12 +242,12 @@ final class Polls {
 
     private static <T> T read(byte[] body, Class<T> type) throws Refused {
         try {
-            T document = Json.read(new String(body, StandardCharsets.UTF_8), type);
+            T document = Json.read(body, type);
             if (isWhole(document)) {
                 return document;
             }
-        } catch (IllegalArgumentException e) {
-            // told below
+        } catch (JsonException e) {
+            throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
         }
         throw new Refused(Problem.badRequest("the body must be a JSON document with "
                 + (type == AskDocument.class ? "text and until, and may have choices" : "a choice")));

@@ -1,10 +1,8 @@
 package io.murmur.sidecar.cli;
 
+import io.murmur.config.TextFile;
 import io.murmur.sidecar.api.Json;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -56,7 +54,8 @@ abstract class ApiCommand implements Callable<Integer> {
 
     /** Returns the token to send if no option says it; empty if there is none. */
     static String token(Map<String, String> environment) {
-        return environment.getOrDefault("MURMUR_TOKEN", "").strip();
+        return TextFile.withoutMark(environment.getOrDefault("MURMUR_TOKEN", ""))
+                .strip();
     }
 
     Client client() {
@@ -78,7 +77,7 @@ abstract class ApiCommand implements Callable<Integer> {
     private String token() {
         return tokenFile == null
                 ? token(System.getenv())
-                : new String(content(tokenFile), StandardCharsets.UTF_8).strip();
+                : new InputFile(tokenFile.toString()).text().strip();
     }
 
     boolean json() {
@@ -102,11 +101,7 @@ abstract class ApiCommand implements Callable<Integer> {
 
     /** Reads a file that an agent is to get as it is. */
     static byte[] content(Path file) {
-        try {
-            return Files.readAllBytes(file);
-        } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot read " + file + ": " + e.getMessage());
-        }
+        return new InputFile(file.toString()).bytes();
     }
 
     /** Formats a document for people. */

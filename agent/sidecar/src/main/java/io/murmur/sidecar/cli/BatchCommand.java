@@ -1,17 +1,19 @@
 package io.murmur.sidecar.cli;
 
+import io.murmur.sidecar.api.BatchDocuments.ChangesDocument;
+import io.murmur.sidecar.api.BatchDocuments.WantedChange;
 import io.murmur.sidecar.api.BatchDocuments.WrittenDocument;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import io.murmur.sidecar.api.Json;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "batch",
         description =
-                "Write and delete several entries together: all of them, or none. Each line is one change in JSON: {\"key\":\"a\",\"value\":\"1\"} or {\"key\":\"b\",\"delete\":true}.")
+                "Write and delete several entries together: all of them, or none. Each line is one change in JSON: {\"key\":\"a\",\"value\":\"1\"} or {\"key\":\"b\",\"delete\":true}. A JSON array of changes works too.")
 final class BatchCommand extends ApiCommand {
     @Parameters(
             paramLabel = "FILE",
@@ -21,23 +23,34 @@ final class BatchCommand extends ApiCommand {
     private String file = "-";
 
     @Override
-    public Integer call() throws IOException {
-        byte[] text = file.equals("-") ? System.in.readAllBytes() : content(Path.of(file));
-        List<String> changes = new String(text, StandardCharsets.UTF_8)
-                .lines()
-                .filter(line -> !line.isBlank())
-                .toList();
+    public Integer call() {
+        List<WantedChange> changes = changes(new InputFile(file));
         if (changes.isEmpty()) {
             throw new Failure(Failure.MISUSE, "there are no changes: write one a line, in JSON");
         }
-        String body = "{\"changes\":[" + String.join(",\n", changes) + "]}";
         show(
-                client().post("/v1/entries", body.getBytes(StandardCharsets.UTF_8)),
+                client().post("/v1/entries", Json.bytes(new ChangesDocument(changes))),
                 WrittenDocument.class,
                 (written, out) -> written.entries()
                         .forEach(entry -> out.println(entry.label()
                                 + (entry.kind().equals("tombstone") ? " deleted" : " written") + ", version "
                                 + entry.version())));
         return 0;
+    }
+
+    private static List<WantedChange> changes(InputFile input) {
+        String text = input.text();
+        if (text.stripLeading().startsWith("[")) {
+            List<WantedChange> changes = Arrays.asList(InputFile.parse(input, text, WantedChange[].class));
+            if (changes.contains(null)) {
+                throw new Failure(Failure.MISUSE, input + ": [" + changes.indexOf(null) + "] must be an object");
+            }
+            return changes;
+        }
+        List<String> lines = text.lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(i -> !lines.get(i).isBlank())
+                .mapToObj(i -> InputFile.parse(input + ":" + (i + 1), lines.get(i), WantedChange.class))
+                .toList();
     }
 }

@@ -6,11 +6,9 @@ import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.SecretFile;
 import java.io.IOException;
 import java.lang.System.Logger;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -28,10 +26,10 @@ final class Keys {
         String swarm = config.swarm().id();
         Config.Security security = config.security();
         if (!security.keys().isEmpty()) {
-            return Keyring.of(swarm, security.keys());
+            return keyring(swarm, security.keys(), "security.keys");
         }
         if (!security.keyFile().isEmpty()) {
-            return Keyring.of(swarm, lines(Path.of(security.keyFile())));
+            return keyring(swarm, lines(Path.of(security.keyFile())), "security.keyFile " + security.keyFile());
         }
         if (!devKey) {
             throw new Failure(
@@ -41,7 +39,15 @@ final class Keys {
         }
         Path file = forTrials();
         LOG.log(Logger.Level.WARNING, "the key in {0} is for trials, not for a swarm that matters", file);
-        return Keyring.of(swarm, lines(file));
+        return keyring(swarm, lines(file), file.toString());
+    }
+
+    private static Keyring keyring(String swarm, List<String> keys, String source) {
+        try {
+            return Keyring.of(swarm, keys);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(source + ": " + e.getMessage(), e);
+        }
     }
 
     /** Returns the file with the keys of a configuration; null if it has none, or the file for trials cannot be made. */
@@ -61,7 +67,9 @@ final class Keys {
 
     /** Returns the file with the key for trials, and creates it if need be. */
     static Path forTrials() throws IOException {
-        Path file = Path.of(System.getProperty("user.home"), ".murmur", "dev.key");
+        // the JDK takes user.home from the account, whatever HOME says
+        String home = System.getenv().getOrDefault("HOME", "");
+        Path file = Path.of(home.isEmpty() ? System.getProperty("user.home") : home, ".murmur", "dev.key");
         make(file);
         return file;
     }
@@ -71,7 +79,7 @@ final class Keys {
             refuseOpen(file);
             return new KeyFile(file).read();
         } catch (IOException e) {
-            throw new IOException("cannot read the keys in " + file + reason(e), e);
+            throw new IOException("cannot read the keys in " + file + ": " + InputFile.reason(e), e);
         }
     }
 
@@ -81,15 +89,6 @@ final class Keys {
         if (!flaw.isEmpty()) {
             throw new Failure(Failure.MISUSE, "the key file " + flaw);
         }
-    }
-
-    /** The messages of these exceptions are mostly the name of the file. */
-    private static String reason(IOException why) {
-        return switch (why) {
-            case NoSuchFileException _ -> ": there is no such file";
-            case AccessDeniedException _ -> ": this user may not read it";
-            default -> ": " + why.getMessage();
-        };
     }
 
     private static boolean posix(Path file) {

@@ -1,7 +1,6 @@
 package io.murmur.sidecar.cli;
 
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,12 +25,12 @@ final class LedgerPutCommand extends ApiCommand {
     private @Nullable Long version;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         if ((value == null) == (file == null)) {
             throw new Failure(Failure.MISUSE, "put needs a VALUE or --file, one of the two");
         }
         byte[] bytes =
-                value == null ? LedgerCommand.input(String.valueOf(file)) : value.getBytes(StandardCharsets.UTF_8);
+                value == null ? new InputFile(String.valueOf(file)).bytes() : value.getBytes(StandardCharsets.UTF_8);
         show(
                 client().put(LedgerCommand.path(key), bytes, LedgerCommand.expecting(version)),
                 LedgerKeyDocument.class,

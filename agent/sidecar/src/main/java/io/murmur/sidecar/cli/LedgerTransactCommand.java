@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli;
 
-import java.io.IOException;
+import io.murmur.sidecar.api.LedgerDocuments.TransactionDocument;
+import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -13,10 +14,13 @@ final class LedgerTransactCommand extends ApiCommand {
     private String file = "-";
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
+        InputFile input = new InputFile(file);
+        String text = input.text();
+        var _ = InputFile.parse(input, text, TransactionDocument.class); // the agent could not name the file
         return LedgerCommand.transact(
                 this,
-                LedgerCommand.input(file),
+                text.getBytes(StandardCharsets.UTF_8),
                 (results, out) -> results.forEach(key -> out.println(LedgerCommand.words(key))));
     }
 }

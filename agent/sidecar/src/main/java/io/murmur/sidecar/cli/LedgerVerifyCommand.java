@@ -7,9 +7,7 @@ import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerProofDocument;
 import io.murmur.sidecar.ledger.LedgerProofCheck;
 import io.murmur.sidecar.security.ProofCheck;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -42,15 +40,14 @@ final class LedgerVerifyCommand implements Callable<Integer> {
     private List<String> signers = List.of();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         if (root == null && signers.isEmpty()) {
             throw new Failure(
                     Failure.MISUSE,
                     "say what you trust, by --root or --signer: anybody can make a proof under a root of their own");
         }
         try {
-            return verify(whole(Json.read(
-                    new String(LedgerCommand.input(file), StandardCharsets.UTF_8), LedgerProofDocument.class)));
+            return verify(whole(Json.read(new InputFile(file).bytes(), LedgerProofDocument.class)));
         } catch (IllegalArgumentException e) {
             throw new Failure(Failure.MISUSE, "the proof cannot be checked: " + e.getMessage());
         }
@@ -76,9 +73,8 @@ final class LedgerVerifyCommand implements Callable<Integer> {
         return finding.holds() ? 0 : Failure.NO;
     }
 
-    private static LedgerProofDocument whole(@Nullable LedgerProofDocument proof) {
-        if (proof == null
-                || proof.content() == null
+    private static LedgerProofDocument whole(LedgerProofDocument proof) {
+        if (proof.content() == null
                 || proof.anchor() == null
                 || Stream.<@Nullable String>of(
                                 proof.content().key(),

@@ -51,7 +51,7 @@ final class ListCommand extends ApiCommand {
                     shortened(entry.content()),
                     entry.scope(),
                     Instant.ofEpochMilli(entry.writtenMillis()).toString(),
-                    entry.owner(),
+                    names.of(List.of(entry.owner())),
                     only == null ? "" : names.of(only));
         }
         table.print(out);

@@ -4,6 +4,7 @@ import io.murmur.sidecar.api.Documents.MemberDocument;
 import io.murmur.sidecar.api.Documents.MembersDocument;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,7 +29,10 @@ final class MembersCommand extends ApiCommand {
     private static void print(MembersDocument members, PrintWriter out) {
         boolean tagged = members.members().stream().anyMatch(member -> member.tags() != null);
         Table table = new Table("NAME", "ZONE", "ID", "ADDRESS", "STATUS", "INCARNATION", tagged ? "TAGS" : "");
-        for (MemberDocument member : members.members()) {
+        List<MemberDocument> byName = members.members().stream()
+                .sorted(Comparator.comparing(MemberDocument::name))
+                .toList();
+        for (MemberDocument member : byName) {
             table.row(
                     member.name() + (member.self() ? " *" : ""),
                     member.zone(),

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli;
 
 import io.murmur.config.ProcessText;
+import io.murmur.sidecar.api.JsonException;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.demo.DemoCommand;
 import io.murmur.telemetry.Build;
@@ -163,6 +164,11 @@ public final class Murmur implements Runnable {
                     case Failure failure -> failed(err, failure);
                     case SwarmFileException e ->
                         failed(err, new Failure(Failure.MISUSE, String.valueOf(e.getMessage())));
+                    case JsonException e ->
+                        failed(
+                                err,
+                                new Failure(
+                                        Failure.NO, "the response is not that of a Murmur agent: " + e.getMessage()));
                     case OutputException e -> unwritable(err, e);
                     default -> throw exception;
                 })

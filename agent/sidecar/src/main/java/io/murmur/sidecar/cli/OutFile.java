@@ -1,7 +1,9 @@
 package io.murmur.sidecar.cli;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** A file that a command writes because its user asked for it. */
@@ -12,7 +14,15 @@ final class OutFile {
         try {
             Files.writeString(file, text);
         } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot write " + file + ": " + e.getMessage());
+            throw new Failure(Failure.MISUSE, "cannot write " + file + ": " + reason(e));
         }
+    }
+
+    static String reason(IOException why) {
+        return switch (why) {
+            case NoSuchFileException _ -> "there is no such folder";
+            case AccessDeniedException _ -> "this user may not write it";
+            default -> InputFile.reason(why);
+        };
     }
 }

@@ -1,10 +1,7 @@
 package io.murmur.sidecar.cli;
 
 import io.murmur.sidecar.api.Documents.EntryDocument;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -39,7 +36,7 @@ final class PutCommand extends ApiCommand {
     private ConditionOptions guard = new ConditionOptions();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() {
         String path = "/v1/entries/" + Client.escaped(key) + "?" + scoped.parameter() + writers.parameter()
                 + lifetime.parameter() + copied.parameter();
         show(
@@ -49,20 +46,10 @@ final class PutCommand extends ApiCommand {
         return 0;
     }
 
-    private byte[] content() throws IOException {
+    private byte[] content() {
         if ((value == null) == (file == null)) {
             throw new Failure(Failure.MISUSE, "put needs a VALUE or --file, one of the two");
         }
-        if (value != null) {
-            return value.getBytes(StandardCharsets.UTF_8);
-        }
-        if ("-".equals(file)) {
-            return System.in.readAllBytes();
-        }
-        try {
-            return Files.readAllBytes(Path.of(String.valueOf(file)));
-        } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, "cannot read " + file + ": " + e.getMessage());
-        }
+        return value != null ? value.getBytes(StandardCharsets.UTF_8) : new InputFile(String.valueOf(file)).bytes();
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli;
 
+import io.murmur.config.TextFile;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.access.Tokens;
 import java.io.IOException;
@@ -66,11 +67,12 @@ final class TokenCommand implements Callable<Integer> {
                 Files.createFile(file, forOwner());
             }
             var _ = Tokens.read(file);
-            String before = Files.readString(file);
+            byte[] content = Files.readAllBytes(file);
+            String before = TextFile.decode(content);
             String end = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
-            Files.writeString(file, end + line + "\n", StandardOpenOption.APPEND);
+            Files.writeString(file, end + line + "\n", TextFile.charset(content), StandardOpenOption.APPEND);
         } catch (FileSystemException e) {
-            throw new Failure(Failure.MISUSE, "cannot write " + file + ": " + e);
+            throw new Failure(Failure.MISUSE, "cannot write " + file + ": " + OutFile.reason(e));
         } catch (IOException e) {
             throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
         }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.security;
 
+import io.murmur.config.TextFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -26,7 +27,7 @@ import java.util.Map;
 public record KeyFile(Path path) {
     /** Returns the keys in their order, whatever they look like. */
     public List<String> read() throws IOException {
-        return Files.readAllLines(path).stream()
+        return TextFile.lines(path).stream()
                 .map(String::strip)
                 .filter(KeyFile::isKey)
                 .toList();
@@ -39,7 +40,7 @@ public record KeyFile(Path path) {
     /** Replaces the keys, and returns when they are on the disk. A comment stays with the key below it. */
     public void write(List<String> keys) throws IOException {
         Path file = path.toRealPath();
-        byte[] text = text(Files.readAllLines(file), keys).getBytes(StandardCharsets.UTF_8);
+        byte[] text = text(TextFile.lines(file), keys).getBytes(StandardCharsets.UTF_8);
         try {
             replace(file, text);
         } catch (FileSystemException e) {

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.security;
 
+import io.murmur.config.TextFile;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -102,7 +103,7 @@ public final class Keyring {
     private static byte[] decode(String text) {
         byte[] bytes;
         try {
-            bytes = Base64.getDecoder().decode(text.strip());
+            bytes = Base64.getDecoder().decode(TextFile.withoutMark(text).strip());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("a key is not Base64", e);
         }

@@ -40,6 +40,12 @@ class TokensTest {
     }
 
     @Test
+    void aByteOrderMarkIsSkipped() throws IOException {
+        Tokens tokens = Tokens.read(file("\uFEFFada write " + HASH));
+        assertEquals(new Caller("ada", AccessRole.WRITE), tokens.caller("secret"));
+    }
+
+    @Test
     void oneNameMayHaveSeveralTokensSoThatTheyCanBeChanged() throws IOException {
         List<String> made = List.of(Tokens.make(random), Tokens.make(random));
         assertNotEquals(made.getFirst(), made.getLast());

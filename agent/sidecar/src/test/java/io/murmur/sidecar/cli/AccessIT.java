@@ -135,6 +135,7 @@ class AccessIT {
         assertEquals(2, Files.readAllLines(Path.of(tokens)).size());
         try (Sidecar agent = start("bind: \"127.0.0.1:0\", tokens: '" + tokens + "'")) {
             String api = "127.0.0.1:" + port(agent);
+            Files.writeString(ada, "\uFEFF" + Files.readString(ada));
             expect(1, api, "members");
             assertTrue(err.toString().contains("MURMUR_TOKEN"), err.toString());
             expect(0, api, "put", "greeting", "hello", "--token-file", ada.toString());

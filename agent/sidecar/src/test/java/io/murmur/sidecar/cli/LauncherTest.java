@@ -19,6 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher in the checkout starts every command. */
 class LauncherTest {
+    private static final String JAVA = """
+            #!/bin/sh
+            echo "$@" "charmap=$(locale charmap 2>&1)" "saved=${MURMUR_CALLER_LC_ALL-nothing}"
+            """;
+
     private static Set<String> commands() {
         return new TreeSet<>(Murmur.whole().getSubcommands().keySet());
     }
@@ -92,9 +97,8 @@ class LauncherTest {
                         Map.of("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n")));
     }
 
-    /** The garbage collectors that the launcher asks a JVM for; that one is a script here, which prints what it is given. */
-    private static List<String> collectors(Path root, String command, Map<String, String> environment)
-            throws Exception {
+    /** The words that the launcher gives a JVM. That one is a script here, which prints them and its locale. */
+    private static List<String> launched(Path root, String command, Map<String, String> environment) throws Exception {
         Path launcher = root.resolve("murmur");
         if (!Files.exists(launcher)) {
             Files.writeString(root.resolve("pom.xml"), "");
@@ -106,17 +110,55 @@ class LauncherTest {
             Files.createDirectories(root.resolve("jdk/bin"));
             Files.writeString(root.resolve("jdk/release"), "JAVA_VERSION=\"99\"\n");
             for (String program : List.of("java", "javac")) {
-                Path file = Files.writeString(root.resolve("jdk/bin").resolve(program), "#!/bin/sh\necho \"$@\"\n");
+                Path file = Files.writeString(root.resolve("jdk/bin").resolve(program), JAVA);
                 assertTrue(file.toFile().setExecutable(true));
             }
         }
-        ProcessBuilder shell = new ProcessBuilder("sh", launcher.toString(), command);
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", "sh \"$0\" " + command, launcher.toString());
         shell.redirectError(ProcessBuilder.Redirect.DISCARD);
         shell.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "MURMUR_JAVA_OPTS"));
+        shell.environment().keySet().removeIf(name -> name.matches("LANG|LC_.*"));
         shell.environment().put("JAVA_HOME", root.resolve("jdk").toString());
         shell.environment().putAll(environment);
         String given = new String(shell.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return Arrays.stream(given.split("\\s+"))
+        return List.of(given.split("\\s+"));
+    }
+
+    @Test
+    void startsTheJvmInUtf8WhereTheCallersLocaleIsAsciiOrMissing(@TempDir Path root) throws Exception {
+        Map<Map<String, String>, String> saved = Map.of(
+                Map.of(), "",
+                Map.of("LC_ALL", "C"), "C",
+                Map.of("LANG", "xx_YY.UTF-8"), "",
+                Map.of("LC_ALL", "xx_YY.UTF-8"), "xx_YY.UTF-8");
+        for (Map.Entry<Map<String, String>, String> caller : saved.entrySet()) {
+            List<String> words = launched(root, "get", caller.getKey());
+            assertTrue(
+                    words.containsAll(List.of("charmap=UTF-8", "saved=" + caller.getValue())), caller + ": " + words);
+        }
+    }
+
+    @Test
+    void fitsTheInitialHeapToTheUsersMaximum(@TempDir Path root) throws Exception {
+        for (String maximum : List.of("-Xmx1g", "-Xmx8G -Xmx1024m", "-XX:MaxHeapSize=1073741824")) {
+            List<String> words = launched(root, "sim", Map.of("MURMUR_JAVA_OPTS", maximum));
+            assertTrue(words.containsAll(List.of("-Xms512m", "-Xmn256m")), words.toString());
+        }
+        assertTrue(launched(root, "demo exchange", Map.of("MURMUR_JAVA_OPTS", "-Xmx200m"))
+                .contains("-Xms50m"));
+    }
+
+    @Test
+    void listsTheDevelopersCommandsOnlyInACheckout(@TempDir Path root) throws Exception {
+        assertTrue(launched(root, "--help", Map.of()).contains("schema"));
+        Files.move(root.resolve("jdk"), root.resolve("runtime"));
+        List<String> installed = launched(root, "--help", Map.of());
+        assertTrue(installed.contains("members") && !installed.contains("schema"), installed.toString());
+    }
+
+    private static List<String> collectors(Path root, String command, Map<String, String> environment)
+            throws Exception {
+        return launched(root, command, environment).stream()
                 .filter(option -> option.matches("-XX:\\+Use\\w+GC"))
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.murmur.sidecar.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -14,6 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 class KeyFileTest {
     @TempDir
     private Path folder = Path.of("");
+
+    @Test
+    void aByteOrderMarkIsNoPartOfAKeyOrComment() throws IOException {
+        Path file = folder.resolve("swarm.key");
+        assertEquals(List.of("one"), new KeyFile(Files.writeString(file, "\uFEFF# first\r\none\r\n")).read());
+        assertEquals(List.of("one"), new KeyFile(Files.writeString(file, "one", StandardCharsets.UTF_16)).read());
+    }
 
     @Test
     void commentsStayWithTheirKeysAndReadersWithTheFile() throws IOException {
