@@ -1160,6 +1160,12 @@ paths:
                   description: "A key was written, or deleted if its version is 0."
                   data:
                     $ref: "#/components/schemas/LedgerKey"
+                - event: progress
+                  description: Only other keys have changed. Resume after this event.
+                - event: unavailable
+                  description: "A shard cannot be reached, and the watch ends: resume it at any agent."
+                  data:
+                    $ref: "#/components/schemas/Reset"
                 - event: reset
                   description: "Changes were missed, and the watch ends: list the keys anew."
                   data:
@@ -1181,7 +1187,7 @@ paths:
   /v1/ledger-status:
     get:
       operationId: getLedger-status
-      summary: "Shows the shards of the ledger, as this agent knows them."
+      summary: "Shows the shards of the ledger, after asking their replicas."
       security:
         - token:
             - read

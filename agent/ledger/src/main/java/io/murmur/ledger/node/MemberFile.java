@@ -77,11 +77,17 @@ final class MemberFile implements AutoCloseable {
             return;
         }
         promises = found;
-        require(settings.durable(), "holds a durable ledger, and this agent is told to keep none");
-        require(
-                self().name().equals(settings.name()) && self().address().equals(settings.advertised()),
-                "belongs to " + self().name() + " at " + self().address() + ", not to " + settings.name() + " at "
-                        + settings.advertised());
+        if (!settings.durable()) {
+            throw new IOException(directory + " holds a durable ledger; set ledger.durable, or use another directory");
+        }
+        if (!self().name().equals(settings.name())) {
+            throw new IOException(directory + " belongs to " + self().name() + ", not to " + settings.name()
+                    + "; start the agent under that name, or use another directory");
+        }
+        if (!self().address().equals(settings.advertised())) {
+            LedgerPeer moved = new LedgerPeer(self().id(), settings.advertised());
+            promises = new Promises(moved, true, found.pledged, found.charter, found.seats);
+        }
         for (ShardSeat seat : seats()) {
             require(Files.isDirectory(folder(seat.shard())), "has lost shard " + seat.shard());
         }
@@ -90,7 +96,9 @@ final class MemberFile implements AutoCloseable {
     private void require(boolean condition, String otherwise) throws IOException {
         if (!condition) {
             throw new IOException(
-                    directory + " " + otherwise + "; with an empty directory the agent joins as a new member");
+                    directory + " " + otherwise + "; keep it, because it may hold the last copy of a shard;"
+                            + " only if murmur ledger status at another agent shows a leader for every shard, move it aside"
+                            + " to join as a new member");
         }
     }
 

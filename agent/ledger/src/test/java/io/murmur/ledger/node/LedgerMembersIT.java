@@ -109,7 +109,10 @@ class LedgerMembersIT {
             count(cluster.at("a"), 1);
             assertRefused(cluster, "another agent uses");
             cluster.stop("a");
-            assertRefused(new LedgerCluster(folder, 1, "a"), "belongs to a at");
+            Files.createSymbolicLink(folder.resolve("b"), folder.resolve("a"));
+            String misnamed = String.valueOf(
+                    assertThrows(IOException.class, () -> cluster.start("b")).getMessage());
+            assertTrue(misnamed.contains("belongs to a, not to b"), misnamed);
             FileUtils.deleteFully(folder.resolve("a/shards"));
             assertRefused(cluster, "has lost shard 0");
             cluster.durable = false;

@@ -114,13 +114,19 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
                                         "A key was written, or deleted if its version is 0.",
                                         LedgerKeyDocument.class),
                                 new Route.Event(
+                                        "progress", "Only other keys have changed. Resume after this event.", null),
+                                new Route.Event(
+                                        "unavailable",
+                                        "A shard cannot be reached, and the watch ends: resume it at any agent.",
+                                        ResetDocument.class),
+                                new Route.Event(
                                         "reset",
                                         "Changes were missed, and the watch ends: list the keys anew.",
                                         ResetDocument.class))
                         .refuses(READING)
                         .refuses(ProblemKind.WATCHERS, ProblemKind.COMPACTED),
                 Route.get("/v1/ledger-status", request -> keys(request).status())
-                        .does("Shows the shards of the ledger, as this agent knows them.")
+                        .does("Shows the shards of the ledger, after asking their replicas.")
                         .tells(LedgerStatusDocument.class)
                         .refuses(ProblemKind.NO_LEDGER));
     }

@@ -14,11 +14,13 @@ import java.util.concurrent.TimeUnit;
  * memory. Belongs to the connection's loop.
  */
 final class LedgerStream implements ChangeStream {
-    private static final long RETRY_MILLIS = 250;
+    private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LedgerWatch watch;
     private final EventStream stream;
     private boolean asking;
+    private String sentCursor = "";
+    private long sentNanos;
 
     LedgerStream(LedgerWatch watch, EventStream stream) {
         this.watch = watch;
@@ -26,7 +28,7 @@ final class LedgerStream implements ChangeStream {
     }
 
     void begin(long heartbeatNanos) {
-        stream.say("ready", watch.cursor(), "{}");
+        say("ready", watch.cursor(), "{}");
         stream.flush();
         stream.begin(heartbeatNanos, watch::close);
         drain();
@@ -44,33 +46,39 @@ final class LedgerStream implements ChangeStream {
                             if (failure == null) {
                                 send(changes);
                             } else {
-                                failed(LedgerException.of(failure));
+                                end(LedgerException.of(failure));
                             }
                         },
                         stream.channel().eventLoop());
     }
 
     private void send(List<LedgerWatch.Changed> changes) {
-        changes.forEach(
-                change -> stream.say("change", change.cursor(), Json.text(LedgerKeyDocument.of(change.value()))));
-        stream.flush();
-        goOn();
-    }
-
-    private void failed(LedgerException failure) {
-        if (failure.reason() == LedgerException.Reason.COMPACTED
-                || failure.reason() == LedgerException.Reason.INVALID) {
-            stream.say("reset", "", Json.text(new ResetDocument(failure.getMessage())));
-            var _ = stream.channel()
-                    .writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
-                    .addListener(ChannelFutureListener.CLOSE);
-        } else {
-            var _ = stream.channel().eventLoop().schedule(this::goOn, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        changes.forEach(change -> say("change", change.cursor(), Json.text(LedgerKeyDocument.of(change.value()))));
+        // Without this, the client's last id would expire while other keys change.
+        if (!watch.cursor().equals(sentCursor) && System.nanoTime() - sentNanos >= PROGRESS_NANOS) {
+            say("progress", watch.cursor(), "{}");
         }
-    }
-
-    private void goOn() {
+        stream.flush();
         asking = false;
         drain();
+    }
+
+    private void say(String event, String cursor, String data) {
+        stream.say(event, cursor, data);
+        sentCursor = cursor;
+        sentNanos = System.nanoTime();
+    }
+
+    /** Ends the stream, so that a client that ignores the last event does not take old values for current ones. */
+    private void end(LedgerException failure) {
+        boolean missed = failure.reason() == LedgerException.Reason.COMPACTED
+                || failure.reason() == LedgerException.Reason.INVALID;
+        say(
+                missed ? "reset" : "unavailable",
+                missed ? "" : watch.cursor(),
+                Json.text(new ResetDocument(failure.getMessage())));
+        var _ = stream.channel()
+                .writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
+                .addListener(ChannelFutureListener.CLOSE);
     }
 }

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.cli;
 
+import io.murmur.sidecar.api.Documents.ResetDocument;
+import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -9,7 +11,9 @@ import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "watch", description = "Follow committed changes, until interrupted.")
+@Command(
+        name = "watch",
+        description = "Follow committed changes, until interrupted. Exits with 3 if the agent is cut off.")
 final class LedgerWatchCommand extends ApiCommand {
     private static final String EVENT = "event: ";
     private static final String ID = "id: ";
@@ -50,8 +54,8 @@ final class LedgerWatchCommand extends ApiCommand {
             } else if (line.startsWith(ID)) {
                 id = line.substring(ID.length());
             } else if (line.startsWith(DATA)) {
-                print(event, line.substring(DATA.length()));
                 since = id;
+                print(event, line.substring(DATA.length()));
             }
         }
     }
@@ -59,6 +63,13 @@ final class LedgerWatchCommand extends ApiCommand {
     private void print(String event, String data) {
         if (event.equals("reset")) {
             throw new Failure(Failure.NO, "changes were missed: list the keys anew");
+        }
+        if (event.equals("unavailable")) {
+            throw new Failure(
+                    Failure.UNREACHABLE,
+                    "the watch is cut off: "
+                            + Json.read(data, ResetDocument.class).reason() + "; resume it at any agent with --since "
+                            + since);
         }
         if (event.equals("change")) {
             count--;
