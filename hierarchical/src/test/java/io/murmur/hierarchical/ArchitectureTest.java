@@ -3,15 +3,15 @@ package io.murmur.hierarchical;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import io.murmur.protocol.ArchitectureTest.KernelRules;
+import io.murmur.protocol.testing.MainClasses;
 import java.util.List;
 
 /** The hierarchical kernel is as pure as the protocol below it, and its packages form no circles. */
-@AnalyzeClasses(packages = "io.murmur.hierarchical", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.murmur.hierarchical", importOptions = MainClasses.class)
 class ArchitectureTest {
     /** In reading order, as the introduction of the module lists them. */
     private static final List<String> PACKAGES = List.of(

@@ -9,10 +9,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The simulations that a newcomer copies from the first page run as they are written. */
+@Tag("slow")
 class ReadmeScenarioTest {
     private static final String COMMAND = "    ./murmur sim ";
 

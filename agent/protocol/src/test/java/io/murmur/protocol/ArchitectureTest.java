@@ -10,16 +10,16 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitCallTarget;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
+import io.murmur.protocol.testing.MainClasses;
 import java.util.Map;
 import java.util.Set;
 
 /** Checks what the protocol may use, and in which direction its packages depend on each other. */
-@AnalyzeClasses(packages = "io.murmur.protocol", importOptions = ImportOption.DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.murmur.protocol", importOptions = MainClasses.class)
 public class ArchitectureTest {
 
     @ArchTest

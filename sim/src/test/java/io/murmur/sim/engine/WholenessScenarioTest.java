@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nobody collects what was deleted as long as a part of the swarm may come back that has not heard of it. */
+@Tag("slow")
 class WholenessScenarioTest {
     private static final long SEED = 23;
     private static final int AGENTS = 300;

@@ -7,10 +7,12 @@ import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Simulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class DeterminismScenarioTest {
     private static long hash(Scenario scenario, long seed, int threads, int shardSize) {
         return Simulation.play(scenario, new Options(seed, threads, shardSize), Progress.UNSEEN)

@@ -15,6 +15,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 
 /** Whatever happens to a swarm, no invariant breaks, and once it is over the swarm is one again. */
+@Tag("slow")
 class RandomScenariosProperties {
     @Provide
     Arbitrary<Scenario> scenarios() {

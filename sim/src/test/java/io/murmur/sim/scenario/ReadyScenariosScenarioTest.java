@@ -13,11 +13,13 @@ import io.murmur.sim.run.Simulation;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The scenarios that ship, each with its own seed. The campaign has more seeds, also those that once failed. */
+@Tag("slow")
 class ReadyScenariosScenarioTest {
     /** These take a third of the time of all, so only the campaign plays them. */
     private static final List<String> LONG = List.of("tree-labelled-regions", "tree-distant-regions", "tree-halves");

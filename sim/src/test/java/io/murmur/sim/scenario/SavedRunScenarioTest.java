@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run that is saved in its middle and goes on ends as the one that was never interrupted. */
+@Tag("slow")
 class SavedRunScenarioTest {
     private static final String VERSION = "test";
 
