@@ -19,13 +19,22 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bouncycastle.asn1.ASN1Primitive;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
 /** Reads certificates and keys in PEM. */
 public final class PemFiles {
+    /** PKCS #8, or with the name of the algorithm PKCS #1 and SEC 1. An encrypted key does not match. */
     private static final Pattern KEY =
-            Pattern.compile("-----BEGIN PRIVATE KEY-----([\\sA-Za-z0-9+/=]+)-----END PRIVATE KEY-----");
+            Pattern.compile("-----BEGIN (RSA |EC )?PRIVATE KEY-----([\\sA-Za-z0-9+/=]+)-----END ");
+
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
 
     private PemFiles() {}
 
@@ -33,18 +42,17 @@ public final class PemFiles {
     record Pair(PrivateKey key, List<X509Certificate> chain) {}
 
     /**
-     * Reads certificates.
+     * Reads certificates. Skips whatever else is in the file, such as a key.
      *
      * @throws IOException if there are none, or they have a fault
      */
     public static List<X509Certificate> certificates(Path file) throws IOException {
         try {
-            List<X509Certificate> found =
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificates(new ByteArrayInputStream(bytes(file)))
-                            .stream()
-                            .map(X509Certificate.class::cast)
-                            .toList();
+            List<X509Certificate> found = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(certificateBlocks(bytes(file))))
+                    .stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
             if (found.isEmpty()) {
                 throw new IOException(file + " has no certificate in it");
             }
@@ -54,11 +62,21 @@ public final class PemFiles {
         }
     }
 
+    /** A file without any block may be in DER, so it is returned whole. */
+    private static byte[] certificateBlocks(byte[] file) {
+        String blocks = CERTIFICATE
+                .matcher(new String(file, StandardCharsets.ISO_8859_1))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining("\n"));
+        return blocks.isEmpty() ? file : blocks.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
     /** Reads a certificate and its key. Refuses two that do not belong together, as while they are replaced one by one. */
     static Pair pair(Path certificate, Path key) throws IOException {
         List<X509Certificate> chain = certificates(certificate);
-        byte[] secret = secret(key);
         PublicKey open = chain.getFirst().getPublicKey();
+        byte[] secret = secret(key, open);
         try {
             PrivateKey found =
                     KeyFactory.getInstance(open.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(secret));
@@ -71,7 +89,8 @@ public final class PemFiles {
         throw new IOException(key + " belongs to another certificate than " + certificate);
     }
 
-    private static byte[] secret(Path file) throws IOException {
+    /** Returns the key in PKCS #8. The older forms take their algorithm from the certificate. */
+    private static byte[] secret(Path file, PublicKey open) throws IOException {
         String text = new String(bytes(file), StandardCharsets.ISO_8859_1);
         String flaw = SecretFile.flaw(file);
         if (!flaw.isEmpty()) {
@@ -79,12 +98,19 @@ public final class PemFiles {
         }
         Matcher key = KEY.matcher(text);
         if (!key.find()) {
-            throw new IOException(file + " has no \"BEGIN PRIVATE KEY\"; make that by:"
+            throw new IOException(file + " has no unencrypted private key in PEM; make one by:"
                     + " openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW");
         }
         try {
-            return Base64.getMimeDecoder().decode(key.group(1));
-        } catch (IllegalArgumentException e) {
+            byte[] der = Base64.getMimeDecoder().decode(key.group(2));
+            if (key.group(1) == null) {
+                return der;
+            }
+            return new PrivateKeyInfo(
+                            SubjectPublicKeyInfo.getInstance(open.getEncoded()).getAlgorithm(),
+                            ASN1Primitive.fromByteArray(der))
+                    .getEncoded();
+        } catch (IllegalArgumentException | IOException e) {
             throw new IOException(file + " is damaged", e);
         }
     }

@@ -12,6 +12,7 @@ import java.net.URLEncoder;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -186,12 +187,23 @@ final class Client {
             case SSLException _ ->
                 new Failure(
                         Failure.UNREACHABLE,
-                        "no secure connection to " + base + " (" + why.getMessage()
+                        "no secure connection to " + base + " (" + tlsReason(why)
                                 + "); --ca names the authority of the agent's certificate");
             default ->
                 new Failure(
                         Failure.UNREACHABLE,
                         "no agent answers at " + base + "; start one with `murmur agent`, or say --api where it is");
         };
+    }
+
+    /** The JDK's message for an unknown authority consists of its class names. */
+    private static String tlsReason(IOException why) {
+        boolean untrusted = why.getCause() instanceof CertificateException
+                && String.valueOf(why.getMessage()).contains("PKIX");
+        Throwable root = why;
+        while (untrusted && root.getCause() != null) {
+            root = root.getCause();
+        }
+        return (untrusted ? "its certificate is not trusted: " : "") + root.getMessage();
     }
 }

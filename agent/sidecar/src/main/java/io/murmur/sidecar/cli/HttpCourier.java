@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.sidecar.access.PemFiles;
+import io.murmur.sidecar.access.TrustedCertificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,13 +10,9 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * Asks agents over TCP, with or without TLS. The JDK has a newer client, but that one takes half a second to start, and people
@@ -50,6 +46,9 @@ final class HttpCourier implements Courier {
 
     private HttpURLConnection open(Question question) throws IOException {
         URI address = URI.create(base + question.path());
+        if (authorities.isEmpty() && "https".equalsIgnoreCase(address.getScheme())) {
+            TrustedCertificates.addThoseOfTheMachine();
+        }
         if (address.getHost() == null
                 || !(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
             throw new IllegalArgumentException("no address of an API: " + base);
@@ -75,16 +74,7 @@ final class HttpCourier implements Courier {
 
     private static SSLSocketFactory trusting(Path authorities) {
         try {
-            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (X509Certificate one : PemFiles.certificates(authorities)) {
-                trusted.setCertificateEntry(one.getSerialNumber() + " " + one.getSubjectX500Principal(), one);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context.getSocketFactory();
+            return TrustedCertificates.in(authorities).getSocketFactory();
         } catch (IOException | GeneralSecurityException e) {
             throw new Failure(Failure.MISUSE, "cannot trust the authorities in " + authorities + ": " + e.getMessage());
         }

@@ -6,6 +6,7 @@ import io.murmur.config.TelemetryKnobs;
 import io.murmur.protocol.host.Event;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
+import io.murmur.sidecar.access.TrustedCertificates;
 import io.murmur.sidecar.dns.DnsServer;
 import io.murmur.sidecar.handler.Handlers;
 import io.murmur.sidecar.health.Trouble;
@@ -82,6 +83,9 @@ final class Signals implements Observer, AutoCloseable {
     }
 
     private static Pipeline pipeline(TelemetryKnobs settings, AgentResource agent, Troubles troubles) {
+        if (!settings.configuration().isEmpty() || settings.endpoint().startsWith("https:")) {
+            TrustedCertificates.addThoseOfTheMachine();
+        }
         if (!settings.configuration().isEmpty()) {
             return Declared.pipeline(Path.of(settings.configuration()), agent);
         }

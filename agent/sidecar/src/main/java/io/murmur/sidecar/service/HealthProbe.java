@@ -3,6 +3,7 @@ package io.murmur.sidecar.service;
 import io.murmur.config.CheckSpec;
 import io.murmur.config.HostPort;
 import io.murmur.config.ServiceSpec;
+import io.murmur.sidecar.access.TrustedCertificates;
 import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -55,8 +56,11 @@ final class HealthProbe {
 
     /** Follows no redirection, which could lead to another machine, and uses no proxy. */
     private static CheckResult http(CheckSpec check) throws IOException {
-        if (!(URI.create(check.http()).toURL().openConnection(Proxy.NO_PROXY)
-                instanceof HttpURLConnection connection)) {
+        URI address = URI.create(check.http());
+        if ("https".equalsIgnoreCase(address.getScheme())) {
+            TrustedCertificates.addThoseOfTheMachine();
+        }
+        if (!(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
             return CheckResult.no("no address of HTTP");
         }
         int millis = (int) Math.max(1, check.limit().nanos() / 1_000_000);

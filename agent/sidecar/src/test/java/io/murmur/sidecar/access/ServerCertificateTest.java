@@ -15,8 +15,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerCertificateTest {
     private final Troubles troubles = new Troubles();
@@ -85,6 +88,21 @@ class ServerCertificateTest {
         assertRefused("openssl pkcs8", new Minted(one.certificate(), old));
         Files.setPosixFilePermissions(one.key(), PosixFilePermissions.fromString("rw-r--r--"));
         assertRefused("open to others", one);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RSA", "EC"})
+    void aKeyInItsOlderFormIsReadFromOneFileWithTheCertificate(String algorithm) throws Exception {
+        Minted files = Minted.of(folder, "one", algorithm, "-1d", 90);
+        PemFiles.Pair pair = PemFiles.pair(files.certificate(), files.key());
+        byte[] older = PrivateKeyInfo.getInstance(pair.key().getEncoded())
+                .getPrivateKey()
+                .getOctets();
+        Files.writeString(
+                files.key(),
+                "\uFEFF" + Minted.pem(algorithm + " PRIVATE KEY", older) + Files.readString(files.certificate()));
+
+        assertEquals(pair, PemFiles.pair(files.key(), files.key()));
     }
 
     private void assertRefused(String why, Minted files) {

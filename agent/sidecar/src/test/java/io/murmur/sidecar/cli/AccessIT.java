@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.config.ConfigReader;
+import io.murmur.sidecar.Main;
 import io.murmur.sidecar.access.Minted;
+import io.murmur.sidecar.run.Program;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.io.PrintWriter;
@@ -159,6 +161,18 @@ class AccessIT {
             assertEquals("hello\n", expect(0, api, "get", "greeting", "--ca", trust));
             expect(3, api, "members");
             assertTrue(err.toString().contains("--ca names the authority"), err.toString());
+            assertFalse(err.toString().contains("sun.security"), err.toString());
+            List<String> members = List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    Main.class.getName(),
+                    "members",
+                    "--api",
+                    api);
+            try (Program trusting = Program.start("members", folder, members, Map.of("SSL_CERT_FILE", trust))) {
+                assertEquals(0, trusting.awaitEnd(), "the machine's authorities are trusted: " + trusting.log());
+            }
             expect(3, api, "members", "--ca", other.certificate().toString());
             expect(2, api, "members", "--ca", own.key().toString());
             expect(1, api.replace("https", "http"), "members");

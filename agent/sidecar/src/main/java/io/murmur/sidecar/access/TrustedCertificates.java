@@ -1,0 +1,93 @@
+package io.murmur.sidecar.access;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** The certificate authorities that Murmur trusts as a TLS client. */
+public final class TrustedCertificates {
+    private static final Logger LOG = System.getLogger(TrustedCertificates.class.getName());
+
+    /** Where Debian and Alpine, Fedora, SUSE, and macOS keep their bundle. */
+    private static final List<String> BUNDLES = List.of(
+            "/etc/ssl/certs/ca-certificates.crt",
+            "/etc/pki/tls/certs/ca-bundle.crt",
+            "/etc/ssl/ca-bundle.pem",
+            "/etc/ssl/cert.pem");
+
+    private static boolean installed;
+
+    private TrustedCertificates() {}
+
+    /** Returns a context that trusts the authorities in one file, and no others. */
+    public static SSLContext in(Path file) throws IOException, GeneralSecurityException {
+        return trusting(PemFiles.certificates(file));
+    }
+
+    /**
+     * Adds the machine's authorities to those that the JVM trusts by default, unless the user names a trust store. An installed
+     * Murmur has its own runtime, which knows nothing of the machine. Thread-safe; only the first call has an effect.
+     */
+    public static synchronized void addThoseOfTheMachine() {
+        if (installed || System.getProperty("javax.net.ssl.trustStore") != null) {
+            return;
+        }
+        installed = true;
+        Optional<Path> bundle = bundle(System.getenv("SSL_CERT_FILE"));
+        try {
+            if (bundle.isPresent()) {
+                SSLContext.setDefault(besideThoseOfTheRuntime(bundle.get()));
+            }
+        } catch (IOException | GeneralSecurityException e) {
+            LOG.log(
+                    Logger.Level.WARNING,
+                    "cannot read the certificate authorities of this machine: {0}",
+                    e.getMessage());
+        }
+    }
+
+    private static Optional<Path> bundle(@Nullable String named) {
+        return named == null || named.isEmpty()
+                ? BUNDLES.stream().map(Path::of).filter(Files::isReadable).findFirst()
+                : Optional.of(Path.of(named));
+    }
+
+    private static SSLContext besideThoseOfTheRuntime(Path bundle) throws IOException, GeneralSecurityException {
+        List<X509Certificate> all = new ArrayList<>(PemFiles.certificates(bundle));
+        Stream.of(managers(null))
+                .map(X509TrustManager.class::cast)
+                .forEach(manager -> all.addAll(List.of(manager.getAcceptedIssuers())));
+        return trusting(all);
+    }
+
+    private static SSLContext trusting(List<X509Certificate> authorities) throws IOException, GeneralSecurityException {
+        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+        trusted.load(null, null);
+        for (X509Certificate authority : authorities) {
+            trusted.setCertificateEntry(Integer.toString(trusted.size()), authority);
+        }
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, managers(trusted), null);
+        return context;
+    }
+
+    /** @param trusted null for the runtime's own store */
+    private static TrustManager[] managers(@Nullable KeyStore trusted) throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(trusted);
+        return factory.getTrustManagers();
+    }
+}
