@@ -1934,6 +1934,9 @@ paths:
                 type: array
                 items:
                   $ref: "#/components/schemas/Target"
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`joining`: The agent has not joined its swarm."
         default:
           $ref: "#/components/responses/Problem"
   /v1/tags:

@@ -3,11 +3,9 @@ package io.murmur.hierarchical.agent;
 import io.murmur.hierarchical.decision.Decisions;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
-import java.util.List;
 
 /** An agent's part in a swarm without groups that decides. */
 public final class FlatSwarm implements Extension, Decider {
@@ -23,7 +21,7 @@ public final class FlatSwarm implements Extension, Decider {
     }
 
     @Override
-    public void start(List<Address> seeds) {
+    public void start() {
         decisions.start();
     }
 

@@ -26,6 +26,7 @@ import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Entry;
@@ -133,21 +134,25 @@ public final class Hierarchy implements Extension, Decider {
 
     // --- inputs ----------------------------------------------------------------------------------------------------
 
+    @Override
+    public void seeds(SeedList seeds) {
+        moves.seeds(seeds);
+    }
+
     /**
      * Starts in the given place, in the group that the host stored, or without a group. Without a group the agent looks
      * for one, or founds the first if it has no seeds.
      */
     @Override
-    public void start(List<Address> seeds) {
+    public void start() {
         if (decisions != null) {
             decisions.start();
         }
-        moves.seeds(seeds);
         Descriptor group = tree().unit(0);
         if (group != null) {
             groups.enter(group.group(), local.roster(), 0, LeaderDuties.founding(group, groups.members(0)));
         } else {
-            startup = new Startup(local, settings, groups, moves, seeds);
+            startup = new Startup(local, settings, groups, moves);
             startup.begin();
         }
         plan((long) (local.random().nextDouble() * settings.formation().reportNanos())); // not all at one moment

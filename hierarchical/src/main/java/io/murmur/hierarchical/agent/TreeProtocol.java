@@ -76,7 +76,7 @@ final class TreeProtocol {
         }
         moves.tick();
         if (groups.top(settings.formation().orphanNanos()) != null) {
-            merge().tick();
+            merge().tick(moves.seeds());
         }
         groups.tellMembers();
         summaries.tick();

@@ -14,6 +14,7 @@ import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
@@ -45,6 +46,7 @@ public final class GroupMoves {
     private final HierarchySettings settings;
     private final LocalGroups groups;
     private List<Address> seeds = List.of();
+    private boolean seedRequired;
     /** The group has had no leader for long, so that the agent joins the first other group that answers. */
     private boolean orphaned;
     /** Null until the agent looks for a group, or is asked for one. */
@@ -67,12 +69,18 @@ public final class GroupMoves {
         return known;
     }
 
-    /** Takes the addresses that the agent was started with. */
-    public void seeds(List<Address> addresses) {
-        seeds = List.copyOf(addresses);
+    /** Replaces the seeds. */
+    public void seeds(SeedList list) {
+        seeds = List.copyOf(list.addresses());
+        seedRequired = list.namesOthersThan(local.self().address());
     }
 
-    /** Returns the addresses that the agent was started with. */
+    /** Returns whether the agent waits for a seed without a timeout. */
+    boolean seedRequired() {
+        return seedRequired;
+    }
+
+    /** Returns the present addresses of the seeds. */
     public List<Address> seeds() {
         return seeds;
     }

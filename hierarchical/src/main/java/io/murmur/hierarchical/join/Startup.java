@@ -10,9 +10,7 @@ import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Message;
-import java.util.List;
 
 /**
  * How an agent starts that was given no place in a tree. There are three ways into a first group:
@@ -23,7 +21,8 @@ import java.util.List;
  *   <li>Join: an agent with seeds asks them for a group, and becomes a member of the first that answers.
  *   <li>Found: an agent without seeds founds the first group at once. If all agents have seeds, one that others ask
  *       founds it after a while, unless one of its own seeds with a lower id also looks for the swarm. If two found a
- *       group all the same, their trees merge later.
+ *       group all the same, their trees merge later. An agent whose configuration names no other agent, or no longer
+ *       does, also founds one when its search times out.
  * </ul>
  */
 public final class Startup {
@@ -36,7 +35,6 @@ public final class Startup {
     private final HierarchySettings settings;
     private final LocalGroups groups;
     private final GroupMoves moves;
-    private final List<Address> seeds;
 
     /** The agent is in the group that its host kept, and has not heard of a leader there. */
     private boolean resumes;
@@ -49,14 +47,11 @@ public final class Startup {
     /** Whether others look for the swarm through this agent. */
     private boolean asked;
 
-    /** The start of an agent that knows these seeds. */
-    public Startup(
-            AgentContext local, HierarchySettings settings, LocalGroups groups, GroupMoves moves, List<Address> seeds) {
+    public Startup(AgentContext local, HierarchySettings settings, LocalGroups groups, GroupMoves moves) {
         this.local = local;
         this.settings = settings;
         this.groups = groups;
         this.moves = moves;
-        this.seeds = List.copyOf(seeds);
     }
 
     /** Resumes the group that the host kept, or begins to look for one. */
@@ -90,7 +85,7 @@ public final class Startup {
     public void asked(Contact by, long group, Reply reply) {
         if (searches) {
             asked = true;
-            if (seeds.contains(by.address()) && Long.compareUnsigned(by.id(), local.id()) < 0) {
+            if (moves.seeds().contains(by.address()) && Long.compareUnsigned(by.id(), local.id()) < 0) {
                 yieldedNanos = local.nowNanos();
             }
         }
@@ -145,7 +140,9 @@ public final class Startup {
     private void foundIfNobodyElseDoes() {
         long beforeNanos =
                 local.nowNanos() - SEARCH_REPORTS * settings.formation().reportNanos();
-        boolean looks = asked && local.lifecycle() == Lifecycle.JOINING;
+        boolean timedOut = !moves.seedRequired()
+                && local.nowNanos() - sinceNanos >= settings.formation().orphanNanos();
+        boolean looks = (asked || timedOut) && local.lifecycle() == Lifecycle.JOINING;
         if (looks && sinceNanos <= beforeNanos && yieldedNanos <= beforeNanos) {
             found();
             local.enter(Lifecycle.READY);

@@ -45,7 +45,7 @@ public final class TreeMerge {
     /** Nodes of lost units, the next one to hail first. */
     private List<Address> acquaintances = List.of();
 
-    private final List<Address> seeds;
+    private List<Address> seeds;
 
     /**
      * Looks for other trees on behalf of one agent.
@@ -70,8 +70,9 @@ public final class TreeMerge {
 
     // --- looking for others ----------------------------------------------------------------------------------------
 
-    /** Sends hails if this agent leads a separate tree. */
-    public void tick() {
+    /** Takes the present seeds, and sends hails if this agent leads a separate tree. */
+    public void tick(List<Address> presentSeeds) {
+        seeds = presentSeeds;
         LocalGroup top = top();
         if (top == null || !top.acts()) {
             return;

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.hierarchical.testing.Scene;
 import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Datagram;
@@ -72,6 +74,43 @@ class JoiningTest {
         Scene scene = Scene.seeker(COUSIN);
         answer(scene, 0);
         assertEquals(List.of(), scene.view().memberships());
+    }
+
+    @Test
+    void anAgentFoundsNoTreeWhileItsSeedHasNoAddress() {
+        Scene scene = Scene.started(new SeedList(List.of(), true, List.of()));
+        scene.rig.run(600 * SECOND);
+        assertEquals(List.of(), scene.view().memberships());
+
+        scene.rig.agent().seeds(scene.rig.nowNanos(), SeedList.of(List.of(Swarm.address(COUSIN))));
+        assertEquals(1, scene.told(COUSIN).size());
+        answer(scene, GROUP);
+
+        assertEquals(GROUP, scene.group(0));
+    }
+
+    @Test
+    void anAgentFoundsATreeOnceItsSeedsNameItAlone() {
+        Scene scene = Scene.seeker(COUSIN);
+        scene.rig.run(600 * SECOND);
+        assertEquals(Lifecycle.JOINING, scene.rig.agent().lifecycle());
+
+        scene.rig.agent().seeds(scene.rig.nowNanos(), SeedList.of(List.of(Swarm.address(0))));
+        scene.rig.run(5 * SECOND);
+
+        assertEquals(Lifecycle.READY, scene.rig.agent().lifecycle());
+        assertEquals(id(0), scene.view().memberships().getFirst().leader());
+    }
+
+    @Test
+    void aSeparateTreeHailsSeedsThatAppearLater() {
+        Scene scene = Scene.top(COUSIN);
+        scene.rig.run(30 * SECOND);
+
+        scene.rig.agent().seeds(scene.rig.nowNanos(), SeedList.of(List.of(Swarm.address(AUNT))));
+        scene.rig.run(30 * SECOND);
+
+        assertTrue(scene.told(AUNT).stream().anyMatch(TreeMessage.Hail.class::isInstance));
     }
 
     private static void answer(Scene scene, long group) {

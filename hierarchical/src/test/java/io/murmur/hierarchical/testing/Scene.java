@@ -21,6 +21,7 @@ import io.murmur.hierarchical.wire.Slice;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.agent.Settings;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Scope;
@@ -55,6 +56,10 @@ public final class Scene {
     private record Sight(TreeView view, Roster roster) {}
 
     private Scene(int members, KnownTree tree, List<Address> seeds) {
+        this(members, tree, SeedList.of(seeds));
+    }
+
+    private Scene(int members, KnownTree tree, SeedList seeds) {
         rig = new Rig(
                 members,
                 Settings.lan(),
@@ -103,6 +108,11 @@ public final class Scene {
         Scene scene = new Scene(1, KnownTree.NONE, List.of(Swarm.address(seed)));
         scene.rig.run(SECOND / 2);
         return scene;
+    }
+
+    /** An agent that has just started without a group. */
+    public static Scene started(SeedList seeds) {
+        return new Scene(1, KnownTree.NONE, seeds);
     }
 
     /** One of four members of a group without a leader. It knows a node of the unit above, and a seed. */

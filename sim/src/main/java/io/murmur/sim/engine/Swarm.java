@@ -6,6 +6,7 @@ import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Roster;
@@ -103,7 +104,7 @@ public final class Swarm implements AutoCloseable {
                     Extension.Factory extension =
                             formed == null ? Extension.Factory.NONE : formed.of(index, factory.store(shard));
                     shard.settle(place, factory.first(shard, index, roster, extension));
-                    shard.act(place, nowNanos(), agent -> agent.start(nowNanos(), List.of()));
+                    shard.act(place, nowNanos(), agent -> agent.start(nowNanos(), SeedList.of(List.of())));
                 }
             }
         });
@@ -137,7 +138,8 @@ public final class Swarm implements AutoCloseable {
         command(
                 index,
                 agent -> agent.seeds(
-                        nowNanos(), seeds.stream().map(Population::address).toList()));
+                        nowNanos(),
+                        SeedList.of(seeds.stream().map(Population::address).toList())));
     }
 
     /** Lets an agent leave gracefully. */
@@ -257,7 +259,7 @@ public final class Swarm implements AutoCloseable {
         }
         List<Departure> dead = resumed == null ? List.of() : resumed.dead();
         command(index, agent -> {
-            agent.start(nowNanos(), addresses);
+            agent.start(nowNanos(), SeedList.of(addresses));
             agent.await(nowNanos(), dead);
         });
     }

@@ -7,6 +7,7 @@ import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Host;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.Transitions;
 import io.murmur.protocol.merkle.Hasher;
@@ -95,7 +96,7 @@ final class HostileTraffic {
             byte[] key = ("forged-" + i).getBytes(UTF_8);
             stages.get(0).agent.put(swarm.nowNanos(), key, new byte[i * i], Scope.SWARM);
         }
-        stages.forEach(stage -> stage.agent.start(swarm.nowNanos(), List.of()));
+        stages.forEach(stage -> stage.agent.start(swarm.nowNanos(), SeedList.of(List.of())));
         for (int turn = 0; turn < LINES_MAX && lines.size() < LINES_MAX; turn++) {
             for (Stage stage : stages) {
                 stage.play(stages.get(1 - stage.index));

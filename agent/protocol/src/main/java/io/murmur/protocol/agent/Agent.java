@@ -11,6 +11,7 @@ import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Host;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
@@ -88,12 +89,11 @@ public final class Agent {
     // --- what happens to it ----------------------------------------------------------------------------------------
 
     /** Starts to gossip and to probe. An agent that knows no members joins the swarm through the seeds. */
-    public void start(long nowNanos, List<Address> seeds) {
-        local.now(nowNanos);
-        membership.discovery().seeds(seeds);
+    public void start(long nowNanos, SeedList seeds) {
+        seeds(nowNanos, seeds);
         membership.start();
         gossip.start();
-        extension.start(seeds);
+        extension.start();
         settle();
     }
 
@@ -325,9 +325,10 @@ public final class Agent {
         gossip.contents().answers().remind(member.address(), inquiry.answerOf(member.id()));
     }
 
-    /** Tells the agent the current addresses of the seeds. */
-    public void seeds(long nowNanos, List<Address> seeds) {
+    /** Replaces the seeds. */
+    public void seeds(long nowNanos, SeedList seeds) {
         local.now(nowNanos);
+        extension.seeds(seeds);
         membership.discovery().seeds(seeds);
     }
 

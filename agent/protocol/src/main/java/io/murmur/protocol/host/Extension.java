@@ -5,7 +5,6 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
-import java.util.List;
 
 /**
  * A second protocol that runs beside gossip in the same agent. It shares the agent's datagrams, timers, roster and
@@ -32,8 +31,11 @@ public interface Extension {
 
     // --- inputs ----------------------------------------------------------------------------------------------------
 
+    /** Takes the seeds: before the start, and whenever the host resolves them again. */
+    default void seeds(SeedList seeds) {}
+
     /** Starts this protocol, after the agent's own. */
-    default void start(List<Address> seeds) {}
+    default void start() {}
 
     /** Takes a message of this protocol. The entries of its datagram are merged already. */
     default void receive(Bytes body, DatagramReader datagram, Reply reply) {}

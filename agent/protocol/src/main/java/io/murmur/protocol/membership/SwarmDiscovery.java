@@ -3,6 +3,7 @@ package io.murmur.protocol.membership;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
@@ -25,15 +26,20 @@ public final class SwarmDiscovery {
     /** How many dead members an agent asks at a time if it knows more of them than live ones. */
     private static final int DEAD_ASKED = 3;
 
+    /** Attempts to reach remembered members before the agent goes on alone: 30 s with the default settings. */
+    private static final int REMEMBERED_ATTEMPTS = 11;
+
     private final AgentContext local;
     private final MembershipSettings settings;
     private final Extension extension;
-    /** Whether all agents are in one group, so that every seed should be a member. */
     private List<Address> seeds = List.of();
+    /** Whether the agent waits for a seed without a timeout. */
+    private boolean required;
     /** Null until a member dies or leaves. */
     private @Nullable Departed departed;
 
     private long turn;
+    /** Attempts to join since the start; 0 once the agent has joined. */
     private int attempts;
 
     SwarmDiscovery(AgentContext local, MembershipSettings settings, Extension extension) {
@@ -43,17 +49,25 @@ public final class SwarmDiscovery {
     }
 
     /** Takes the addresses of the seeds. A host that resolves names may call this at any time. */
-    public void seeds(List<Address> addresses) {
-        seeds = addresses.isEmpty()
+    public void seeds(SeedList list) {
+        Address self = local.self().address();
+        boolean none = seeds.isEmpty();
+        seeds = list.addresses().isEmpty()
                 ? List.of()
-                : addresses.stream()
-                        .filter(address -> !address.equals(local.self().address()))
+                : list.addresses().stream()
+                        .filter(address -> !address.equals(self))
                         .distinct()
                         .toList();
+        required = list.namesOthersThan(self);
+        if (attempts > 0 && none && !seeds.isEmpty()) {
+            attempts = 0;
+            join(turn);
+        }
     }
 
     void start() {
-        local.enter(seeds.isEmpty() || local.peers() > 0 ? Lifecycle.READY : Lifecycle.JOINING);
+        boolean alone = seeds.isEmpty() && !required;
+        local.enter(alone || local.peers() > 0 ? Lifecycle.READY : Lifecycle.JOINING);
         if (local.lifecycle() == Lifecycle.JOINING) {
             join(turn);
         } else {
@@ -66,10 +80,28 @@ public final class SwarmDiscovery {
         if (firedTurn != turn) {
             return;
         }
+        if (local.lifecycle() == Lifecycle.JOINING && goesOnAlone()) {
+            local.enter(Lifecycle.READY);
+        }
         if (local.lifecycle() != Lifecycle.JOINING) {
             planHeal(); // the agent has founded a swarm itself
             return;
         }
+        if (!seeds.isEmpty()) {
+            askSeeds();
+        }
+        long delay = settings.joinRetryNanos() << Math.min(attempts++, 10);
+        local.schedule(
+                local.random().jittered(Math.min(delay, settings.healIntervalNanos())),
+                Timer.token(Timer.JOIN, ++turn));
+    }
+
+    /** In a tree the extension decides this, since it must found a group first. */
+    private boolean goesOnAlone() {
+        return !required && !extension.formsGroups() && (seeds.isEmpty() || attempts >= REMEMBERED_ATTEMPTS);
+    }
+
+    private void askSeeds() {
         int first = local.random().nextInt(seeds.size());
         for (int i = 0; i < Math.min(extension.formsGroups() ? 1 : SEEDS_ASKED, seeds.size()); i++) {
             Address seed = seeds.get((first + i) % seeds.size());
@@ -77,10 +109,6 @@ public final class SwarmDiscovery {
                 ask(seed);
             }
         }
-        long delay = settings.joinRetryNanos() << Math.min(attempts++, 10);
-        local.schedule(
-                local.random().jittered(Math.min(delay, settings.healIntervalNanos())),
-                Timer.token(Timer.JOIN, ++turn));
     }
 
     /**
@@ -118,6 +146,7 @@ public final class SwarmDiscovery {
     }
 
     private void planHeal() {
+        attempts = 0;
         local.schedule(local.random().jittered(settings.healIntervalNanos()), Timer.token(Timer.HEAL, ++turn));
     }
 

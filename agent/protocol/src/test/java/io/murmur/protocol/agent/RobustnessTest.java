@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Trie;
@@ -83,7 +84,7 @@ class RobustnessTest {
         switch (random.nextInt(6)) {
             case 0, 1 -> agent.put(rig.nowNanos(), key, new byte[random.nextInt(3_000)], scope);
             case 2 -> agent.delete(rig.nowNanos(), key, scope);
-            case 3 -> agent.seeds(rig.nowNanos(), List.of(Swarm.address(random.nextInt(20))));
+            case 3 -> agent.seeds(rig.nowNanos(), SeedList.of(List.of(Swarm.address(random.nextInt(20)))));
             case 4 -> {
                 Hash content = Hash.of(random.nextLong(), 1, 2, 3);
                 EntryDraft.LongValue value = new EntryDraft.LongValue(content, 1 + random.nextInt(5_000));

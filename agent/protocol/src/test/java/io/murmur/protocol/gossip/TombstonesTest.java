@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Swarm;
 import java.util.List;
@@ -165,7 +166,7 @@ class TombstonesTest {
         swarm.restart(7, 1, held, 6);
         swarm.run(3 * SECOND);
         assertTrue(holds(swarm, 7, "key1"), "it has met nobody who knows better");
-        swarm.act(7, agent -> agent.seeds(swarm.nowNanos(), List.of(Swarm.address(0))));
+        swarm.act(7, agent -> agent.seeds(swarm.nowNanos(), SeedList.of(List.of(Swarm.address(0)))));
         assertTrue(swarm.until(() -> swarm.agrees() && swarm.believes(0, 1, 2, 3, 4, 5, 6, 7), 60 * SECOND));
         for (int agent = 0; agent < 8; agent++) {
             for (int i = 0; i < 49; i++) {

@@ -9,7 +9,6 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
-import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
@@ -87,7 +86,7 @@ class FailureDetectionTest {
             inner[0] = local;
             return new Extension() {
                 @Override
-                public void start(List<Address> seeds) {
+                public void start() {
                     local.changeGroup(7, local.roster());
                 }
             };

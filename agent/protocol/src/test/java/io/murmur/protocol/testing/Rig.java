@@ -5,6 +5,7 @@ import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
@@ -43,11 +44,11 @@ public final class Rig {
 
     /** An agent with a second protocol. */
     public Rig(int size, Settings settings, Extension.Factory extension) {
-        this(size, settings, extension, List.of());
+        this(size, settings, extension, SeedList.of(List.of()));
     }
 
     /** An agent with a second protocol and seeds. */
-    public Rig(int size, Settings settings, Extension.Factory extension, List<Address> seeds) {
+    public Rig(int size, Settings settings, Extension.Factory extension, SeedList seeds) {
         this.settings = settings;
         Member self = Swarm.member(0);
         Roster roster =

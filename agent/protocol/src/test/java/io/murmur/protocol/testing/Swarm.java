@@ -6,6 +6,7 @@ import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.roster.Address;
@@ -128,7 +129,7 @@ public final class Swarm {
         int index = nodes.size();
         nodes.add(node);
         places.put(node.source, index);
-        act(index, agent -> agent.start(nowNanos, seeds));
+        act(index, agent -> agent.start(nowNanos, SeedList.of(seeds)));
         return index;
     }
 
@@ -206,7 +207,7 @@ public final class Swarm {
         int life = nodes.get(index).life + 1;
         nodes.set(index, born(member, Roster.of(List.of(member)), kept, life, 0));
         List<Address> where = IntStream.of(seeds).mapToObj(Swarm::address).toList();
-        act(index, agent -> agent.start(nowNanos, where));
+        act(index, agent -> agent.start(nowNanos, SeedList.of(where)));
     }
 
     /** Starts a stopped agent again, with everything that it held. */
@@ -218,7 +219,7 @@ public final class Swarm {
         nodes.set(index, born(member, alone, before.agent.state(), before.life + 1, 0, last));
         List<Address> where = IntStream.of(seeds).mapToObj(Swarm::address).toList();
         act(index, agent -> agent.clock(nowNanos, 0, clocks.getOrDefault(index, 0L)));
-        act(index, agent -> agent.start(nowNanos, where));
+        act(index, agent -> agent.start(nowNanos, SeedList.of(where)));
     }
 
     /** From now on each datagram tells the sender's wall clock. */

@@ -67,6 +67,10 @@ enum ProblemKind {
     CLOCK(503, "The agent's clock is wrong", "The clocks of the other agents differ too much from this one."),
     ELSEWHERE(503, "The value is not here", "No agent that has this long value answers."),
     IDENTITY(503, "Another agent speaks with this agent's key", "This agent is silent until the other one stops."),
+    JOINING(
+            503,
+            "The agent has not joined its swarm",
+            "It knows nothing of the swarm yet. Retry, or ask another agent."),
     LEAVING(503, "The agent is leaving", "A leaving agent takes no writes."),
     NOT_RUNNING(503, "The agent does not answer", "The agent is too busy, or has stopped."),
     UNCOUNTED(503, "Nobody answers", "No leader that knows the number of agents answers."),

@@ -94,7 +94,8 @@ record ServiceRoutes(Node node, Services services, Entries entries) {
                 Route.get("/v1/targets", this::targets)
                         .does("Lists services for Prometheus, as its `http_sd_configs` read them, healthy or not.")
                         .takes(SERVICE)
-                        .tellsListOf(TargetDocument.class));
+                        .tellsListOf(TargetDocument.class)
+                        .refuses(ProblemKind.JOINING));
     }
 
     // --- the swarm's ------------------------------------------------------------------------------------------------
@@ -138,7 +139,11 @@ record ServiceRoutes(Node node, Services services, Entries entries) {
         });
     }
 
-    private ApiResponse targets(ApiRequest request) {
+    private ApiResponse targets(ApiRequest request) throws Refused {
+        if (!node.hasJoined()) {
+            // Prometheus keeps its targets after an error, but takes an empty list as true.
+            throw new Refused(Problem.of(ProblemKind.JOINING, "no seed has answered this agent yet"));
+        }
         List<String> names = request.all(SERVICE);
         return ApiResponse.json(
                 200,

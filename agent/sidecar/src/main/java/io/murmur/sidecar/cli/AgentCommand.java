@@ -11,6 +11,7 @@ import io.murmur.sidecar.store.StoreException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -149,6 +150,9 @@ final class AgentCommand implements Callable<Integer> {
     static void start(
             PrintWriter out, PrintWriter err, @Nullable Path file, Map<String, Setting> options, boolean devKey)
             throws InterruptedException {
+        // The JVM would cache the addresses of seeds for 30 s, and a failed lookup for 10 s.
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        Security.setProperty("networkaddress.cache.negative.ttl", "1");
         new AgentProcess(out, err).run(config(file, options), () -> read(file, options), devKey);
     }
 

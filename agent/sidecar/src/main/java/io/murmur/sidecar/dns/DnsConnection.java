@@ -1,13 +1,12 @@
 package io.murmur.sidecar.dns;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.dns.DefaultDnsResponse;
-import io.netty.handler.codec.dns.DnsQuery;
 
-/** Answers questions that come by a connection. One that makes no sense ends it. */
-final class DnsConnection extends SimpleChannelInboundHandler<DnsQuery> {
-    private static final int BYTES_MAX = 0xFFFF;
+/** Responds to queries over TCP. A message that is no query closes the connection. */
+final class DnsConnection extends SimpleChannelInboundHandler<ByteBuf> {
+    static final int BYTES_MAX = 0xFFFF;
 
     private final Responder responder;
 
@@ -16,9 +15,9 @@ final class DnsConnection extends SimpleChannelInboundHandler<DnsQuery> {
     }
 
     @Override
-    protected void channelRead0(ChannelHandlerContext context, DnsQuery query) {
-        DefaultDnsResponse answer = new DefaultDnsResponse(query.id(), query.opCode());
-        var _ = context.writeAndFlush(responder.answer(query, answer, BYTES_MAX), context.voidPromise());
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf query) {
+        ByteBuf response = responder.respond(query, BYTES_MAX, context.alloc());
+        var _ = response == null ? context.close() : context.writeAndFlush(response, context.voidPromise());
     }
 
     /** Reads no further questions while the asker does not read its answers, so that these cannot fill the memory. */

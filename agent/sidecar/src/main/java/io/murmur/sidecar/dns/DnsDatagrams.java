@@ -1,13 +1,13 @@
 package io.murmur.sidecar.dns;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.dns.DatagramDnsQuery;
-import io.netty.handler.codec.dns.DatagramDnsResponse;
+import io.netty.channel.socket.DatagramPacket;
 import java.lang.System.Logger;
 
-/** Answers questions that come as datagrams. Those that make no sense get no answer. */
-final class DnsDatagrams extends SimpleChannelInboundHandler<DatagramDnsQuery> {
+/** Responds to queries over UDP. */
+final class DnsDatagrams extends SimpleChannelInboundHandler<DatagramPacket> {
     private static final Logger LOG = System.getLogger(DnsDatagrams.class.getName());
 
     private final Responder responder;
@@ -17,10 +17,11 @@ final class DnsDatagrams extends SimpleChannelInboundHandler<DatagramDnsQuery> {
     }
 
     @Override
-    protected void channelRead0(ChannelHandlerContext context, DatagramDnsQuery query) {
-        DatagramDnsResponse answer = new DatagramDnsResponse(
-                /* sender= */ query.recipient(), /* recipient= */ query.sender(), query.id(), query.opCode());
-        var _ = context.write(responder.answer(query, answer, 0), context.voidPromise());
+    protected void channelRead0(ChannelHandlerContext context, DatagramPacket query) {
+        ByteBuf response = responder.respond(query.content(), 0, context.alloc());
+        if (response != null) {
+            var _ = context.write(new DatagramPacket(response, query.sender()), context.voidPromise());
+        }
     }
 
     @Override

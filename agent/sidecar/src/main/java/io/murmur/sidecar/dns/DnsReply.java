@@ -17,7 +17,11 @@ record DnsReply(DnsResponseCode code, List<Resource> answers, List<Resource> mor
     static final DnsReply NO_NAME = new DnsReply(DnsResponseCode.NXDOMAIN, List.of(), List.of());
 
     /** The question is not for this server. */
-    static final DnsReply REFUSED = new DnsReply(DnsResponseCode.REFUSED, List.of(), List.of());
+    static final DnsReply REFUSED = error(DnsResponseCode.REFUSED);
+
+    static DnsReply error(DnsResponseCode code) {
+        return new DnsReply(code, List.of(), List.of());
+    }
 
     static DnsReply of(List<Resource> answers) {
         return answers.isEmpty() ? NO_DATA : new DnsReply(DnsResponseCode.NOERROR, answers, List.of());
@@ -25,6 +29,10 @@ record DnsReply(DnsResponseCode code, List<Resource> answers, List<Resource> mor
 
     /** Returns whether the answer must say how long it holds that there is nothing. */
     boolean isNegative() {
-        return answers.isEmpty() && !code.equals(DnsResponseCode.REFUSED);
+        return answers.isEmpty() && isAuthoritative();
+    }
+
+    boolean isAuthoritative() {
+        return code.equals(DnsResponseCode.NOERROR) || code.equals(DnsResponseCode.NXDOMAIN);
     }
 }

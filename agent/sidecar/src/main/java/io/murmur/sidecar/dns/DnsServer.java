@@ -18,10 +18,8 @@ import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.handler.codec.dns.DatagramDnsQueryDecoder;
-import io.netty.handler.codec.dns.DatagramDnsResponseEncoder;
-import io.netty.handler.codec.dns.TcpDnsQueryDecoder;
-import io.netty.handler.codec.dns.TcpDnsResponseEncoder;
+import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
+import io.netty.handler.codec.LengthFieldPrepender;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -57,7 +55,8 @@ public final class DnsServer implements AutoCloseable {
         if (!place.getAddress().isLoopbackAddress()) {
             throw new IllegalArgumentException("dns.bind must be a loopback address, and " + place + " is none");
         }
-        responder = new Responder(new SwarmNames(node, services), config.dns().ttlSeconds());
+        responder = new Responder(
+                new SwarmNames(node, services, place.getAddress()), config.dns().ttlSeconds());
         loop = EventLoops.of(config.transport().sockets(), 1, "murmur-dns");
         datagrams = bound(datagrams(config.transport().sockets()).bind(place));
         // the same port, even if the system chose it
@@ -73,15 +72,7 @@ public final class DnsServer implements AutoCloseable {
                 .channelFactory(EventLoops.channels(sockets))
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BYTES)
                 .option(ChannelOption.RECVBUF_ALLOCATOR, buffers)
-                .handler(new ChannelInitializer<Channel>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        channel.pipeline()
-                                .addLast(new DatagramDnsQueryDecoder())
-                                .addLast(new DatagramDnsResponseEncoder(new ResourceEncoder()))
-                                .addLast(new DnsDatagrams(responder));
-                    }
-                });
+                .handler(new DnsDatagrams(responder));
         return batches ? bootstrap.option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, QUESTION_BYTES_MAX) : bootstrap;
     }
 
@@ -99,8 +90,8 @@ public final class DnsServer implements AutoCloseable {
                         connection
                                 .pipeline()
                                 .addLast(new ReadTimeoutHandler(IDLE_SECONDS))
-                                .addLast(new TcpDnsQueryDecoder())
-                                .addLast(new TcpDnsResponseEncoder(new ResourceEncoder()))
+                                .addLast(new LengthFieldBasedFrameDecoder(2 + DnsConnection.BYTES_MAX, 0, 2, 0, 2))
+                                .addLast(new LengthFieldPrepender(2))
                                 .addLast(new FlowControlHandler())
                                 .addLast(new DnsConnection(responder));
                     }

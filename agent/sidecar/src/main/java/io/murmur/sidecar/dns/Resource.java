@@ -44,11 +44,16 @@ record Resource(String name, DnsRecordType type, Bytes data) {
         return new Resource(ASKED, DnsRecordType.SRV, Bytes.of(data.array()));
     }
 
+    /** Names the zone's name server. */
+    static Resource nameServer(String server) {
+        return new Resource(ASKED, DnsRecordType.NS, Bytes.of(encoded(server)));
+    }
+
     /**
      * Says which server knows everything about a zone (RFC 1035), and how long resolvers may keep that there is nothing (RFC 2308).
      */
-    static Resource authority(String zone, int serial, int seconds) {
-        byte[] server = encoded("ns." + zone);
+    static Resource authority(String zone, String nameServer, int serial, int seconds) {
+        byte[] server = encoded(nameServer);
         byte[] contact = encoded("operator." + zone);
         ByteBuffer data = ByteBuffer.allocate(server.length + contact.length + 20);
         data.put(server).put(contact).putInt(serial);

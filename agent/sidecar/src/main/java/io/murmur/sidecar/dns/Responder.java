@@ -1,30 +1,32 @@
 package io.murmur.sidecar.dns;
 
 import io.murmur.schema.MurmurAttributes.DnsOutcome;
+import io.murmur.sidecar.dns.DnsRequest.Edns;
+import io.murmur.sidecar.dns.DnsRequest.Question;
 import io.murmur.telemetry.OutcomeCounts;
-import io.netty.handler.codec.dns.AbstractDnsOptPseudoRrRecord;
-import io.netty.handler.codec.dns.DnsOpCode;
-import io.netty.handler.codec.dns.DnsQuery;
-import io.netty.handler.codec.dns.DnsQuestion;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.dns.DnsRecord;
 import io.netty.handler.codec.dns.DnsRecordType;
-import io.netty.handler.codec.dns.DnsResponse;
 import io.netty.handler.codec.dns.DnsResponseCode;
-import io.netty.handler.codec.dns.DnsSection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a question into an answer that its asker can take: no longer than it says, with an extension (RFC 6891) if it has one. */
+/** Writes the response to a query: no longer than the client accepts, and with an OPT record (RFC 6891) if the query has one. */
 final class Responder {
-    /** An asker without an extension takes no longer datagrams. */
-    static final int PLAIN_BYTES_MAX = 512;
-    /** Longer datagrams could be cut on their way. */
-    private static final int BYTES_MAX = 1_232;
+    /** The longest datagram for a client without EDNS. */
+    private static final int PLAIN_BYTES_MAX = 512;
+    /** Longer datagrams could be fragmented. */
+    private static final int DATAGRAM_BYTES_MAX = 1_232;
 
-    private static final int HEADER_BYTES = 12;
-    private static final int EXTENSION_BYTES = 11;
-    private static final int BAD_VERSION = 1;
+    private static final int OPT_BYTES = 11;
+
+    /** The operation and "recursion desired", which a response repeats. */
+    private static final int REPEATED_FLAGS = 0x7900;
+
+    private static final int AUTHORITATIVE_FLAG = 0x400;
+    private static final int TRUNCATED_FLAG = 0x200;
 
     private final SwarmNames names;
     private final int ttlSeconds;
@@ -35,98 +37,88 @@ final class Responder {
         this.ttlSeconds = ttlSeconds;
     }
 
-    /** The extension of an answer. */
-    private static final class Extension extends AbstractDnsOptPseudoRrRecord {
-        Extension(int extendedCode) {
-            super(BYTES_MAX, extendedCode, 0);
-        }
-    }
-
     /**
-     * Fills an answer.
+     * Returns the response, or null if the message is no query.
      *
-     * @param bytesMax the longest message of a connection; 0 for a datagram, whose asker says it
+     * @param bytesMax the longest message of a connection; 0 for a datagram, whose query states it
      */
-    <R extends DnsResponse> R answer(DnsQuery query, R answer, int bytesMax) {
-        respond(query, answer, bytesMax);
-        DnsOutcome known = answer.count(DnsSection.ANSWER) > 0 ? DnsOutcome.FOUND : DnsOutcome.EMPTY;
-        answers.add(answer.isAuthoritativeAnswer() ? known : DnsOutcome.REFUSED);
-        return answer;
+    @Nullable
+    ByteBuf respond(ByteBuf message, int bytesMax, ByteBufAllocator buffers) {
+        DnsRequest request = DnsRequest.read(message);
+        if (request == null) {
+            return null;
+        }
+        DnsReply reply = reply(request);
+        DnsOutcome known = reply.answers().isEmpty() ? DnsOutcome.EMPTY : DnsOutcome.FOUND;
+        answers.add(reply.isAuthoritative() ? known : DnsOutcome.REFUSED);
+        ByteBuf out = buffers.ioBuffer(PLAIN_BYTES_MAX).writeZero(DnsRequest.HEADER_BYTES);
+        Question question = request.question();
+        if (question != null) {
+            out.writeBytes(message, message.readerIndex() + DnsRequest.HEADER_BYTES, question.bytes());
+            out.setShort(4, 1);
+        }
+        write(out, request, reply, bytesMax > 0 ? bytesMax : datagramBytes(request.edns()));
+        return out;
     }
 
     Map<DnsOutcome, Long> answers() {
         return answers.now();
     }
 
-    private void respond(DnsQuery query, DnsResponse answer, int bytesMax) {
-        answer.setRecursionDesired(query.isRecursionDesired());
-        if (!query.opCode().equals(DnsOpCode.QUERY)) {
-            answer.setCode(DnsResponseCode.NOTIMP);
-            return;
+    private DnsReply reply(DnsRequest request) {
+        Question question = request.question();
+        if (!request.isStandardQuery()) {
+            return DnsReply.error(DnsResponseCode.NOTIMP);
         }
-        if (query.count(DnsSection.QUESTION) != 1) {
-            answer.setCode(DnsResponseCode.FORMERR);
-            return;
+        if (question == null) {
+            return DnsReply.error(DnsResponseCode.FORMERR);
         }
-        DnsQuestion question = query.recordAt(DnsSection.QUESTION);
-        answer.addRecord(DnsSection.QUESTION, question);
-        DnsRecord extension = extension(query);
-        int room = (bytesMax > 0 ? bytesMax : datagram(extension))
-                - HEADER_BYTES
-                - question.name().length()
-                - 5;
-        if (extension != null) {
-            boolean known = (extension.timeToLive() >> 16 & 0xFF) == 0;
-            answer.addRecord(DnsSection.ADDITIONAL, new Extension(known ? 0 : BAD_VERSION));
-            room -= EXTENSION_BYTES;
-            if (!known) {
-                return;
-            }
+        if (request.edns() != null && request.edns().version() != 0) {
+            return DnsReply.error(DnsResponseCode.BADVERS_OR_BADSIG);
         }
-        DnsReply reply = question.dnsClass() == DnsRecord.CLASS_IN
-                ? names.find(question.name(), question.type())
-                : DnsReply.REFUSED;
-        fill(answer, reply, room);
+        boolean transfer =
+                question.type().equals(DnsRecordType.AXFR) || question.type().equals(DnsRecordType.IXFR);
+        return transfer || question.dnsClass() != DnsRecord.CLASS_IN
+                ? DnsReply.REFUSED
+                : names.find(question.name(), question.type());
     }
 
-    private static @Nullable DnsRecord extension(DnsQuery query) {
-        for (int i = 0; i < query.count(DnsSection.ADDITIONAL); i++) {
-            DnsRecord record = query.recordAt(DnsSection.ADDITIONAL, i);
-            if (record.type().equals(DnsRecordType.OPT)) {
-                return record;
-            }
+    private static int datagramBytes(@Nullable Edns edns) {
+        return edns == null ? PLAIN_BYTES_MAX : Math.clamp(edns.payloadBytes(), PLAIN_BYTES_MAX, DATAGRAM_BYTES_MAX);
+    }
+
+    /** Appends the records, and fills in the header. */
+    private void write(ByteBuf out, DnsRequest request, DnsReply reply, int bytesMax) {
+        int end = request.edns() == null ? bytesMax : bytesMax - OPT_BYTES;
+        int answered = write(out, reply.answers(), end);
+        boolean truncated = answered < reply.answers().size();
+        int authorities = reply.isNegative() ? write(out, List.of(names.authority()), end) : 0;
+        int additional = truncated ? 0 : write(out, reply.more(), end);
+        int code = reply.code().intValue();
+        if (request.edns() != null) {
+            out.writeByte(0).writeShort(DnsRecordType.OPT.intValue()).writeShort(DATAGRAM_BYTES_MAX);
+            out.writeByte(code >> 4).writeZero(5); // version 0, no flags, no options
+            additional++;
         }
-        return null;
+        int flags = DnsRequest.RESPONSE_FLAG
+                | (request.flags() & REPEATED_FLAGS)
+                | (reply.isAuthoritative() ? AUTHORITATIVE_FLAG : 0)
+                | (truncated ? TRUNCATED_FLAG : 0)
+                | (code & 0xF);
+        out.setShort(0, request.id()).setShort(2, flags);
+        out.setShort(6, answered).setShort(8, authorities).setShort(10, additional);
     }
 
-    /** The class of an extension is the longest datagram that its sender takes. */
-    private static int datagram(@Nullable DnsRecord extension) {
-        return extension == null ? PLAIN_BYTES_MAX : Math.clamp(extension.dnsClass(), PLAIN_BYTES_MAX, BYTES_MAX);
-    }
-
-    private void fill(DnsResponse answer, DnsReply reply, int bytesMax) {
-        answer.setCode(reply.code());
-        answer.setAuthoritativeAnswer(!reply.code().equals(DnsResponseCode.REFUSED));
-        int room = add(answer, DnsSection.ANSWER, reply.answers(), bytesMax);
-        if (room < 0) {
-            answer.setTruncated(true); // the asker comes again by a connection
-        } else if (reply.isNegative()) {
-            add(answer, DnsSection.AUTHORITY, List.of(names.authority()), room);
-        } else {
-            add(answer, DnsSection.ADDITIONAL, reply.more(), room);
-        }
-    }
-
-    /** Adds what there is room for. Returns the room that is left, or -1 if there was too little. */
-    private int add(DnsResponse answer, DnsSection section, List<Resource> resources, int bytesMax) {
-        int room = bytesMax;
+    /** Appends as many records as fit before {@code end}, and returns their number. */
+    private int write(ByteBuf out, List<Resource> resources, int end) {
+        int written = 0;
         for (Resource resource : resources) {
-            room -= resource.length();
-            if (room < 0) {
-                return -1;
+            if (out.writerIndex() + resource.length() > end) {
+                break;
             }
-            answer.addRecord(section, new ResourceEncoder.Timed(resource, ttlSeconds));
+            resource.write(out, ttlSeconds);
+            written++;
         }
-        return room;
+        return written;
     }
 }

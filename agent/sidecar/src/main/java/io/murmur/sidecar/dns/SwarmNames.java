@@ -5,6 +5,7 @@ import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.Services.Search;
 import io.murmur.sidecar.transport.Addresses;
 import io.netty.handler.codec.dns.DnsRecordType;
+import io.netty.handler.codec.dns.DnsResponseCode;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -34,6 +35,7 @@ final class SwarmNames {
     private static final String SERVICE = "service." + ZONE;
     private static final String MEMBER = "member." + ZONE;
     private static final String ADDRESS = "addr." + ZONE;
+    private static final String NAME_SERVER = "ns." + ZONE;
 
     /** Names with others below them. A resolver that asks label by label gives up if one is denied (RFC 8020). */
     private static final Set<String> BRANCHES =
@@ -46,6 +48,7 @@ final class SwarmNames {
 
     private final Node node;
     private final Services services;
+    private final InetAddress server;
 
     /** Only of services that exist, so questions cannot make it grow. */
     private final Map<String, ServiceRecords> kept = new HashMap<>();
@@ -53,29 +56,54 @@ final class SwarmNames {
     private long keptChanges;
     private long keptNanos;
 
-    SwarmNames(Node node, Services services) {
+    SwarmNames(Node node, Services services, InetAddress server) {
+        this.server = server;
         this.node = node;
         this.services = services;
     }
 
     /** @param asked with a dot at its end, in any case */
     DnsReply find(String asked, DnsRecordType type) {
-        String name = asked.toLowerCase(Locale.ROOT);
+        DnsReply reply = lookUp(asked.toLowerCase(Locale.ROOT), type);
+        // Resolvers cache a denial, but try another server after a failure (RFC 2308).
+        return reply.isNegative() && !node.hasJoined() ? DnsReply.error(DnsResponseCode.SERVFAIL) : reply;
+    }
+
+    private DnsReply lookUp(String name, DnsRecordType type) {
         if (!name.equals(ZONE) && !name.endsWith("." + ZONE)) {
             return DnsReply.REFUSED;
         }
         if (BRANCHES.contains(name)) {
-            return name.equals(ZONE) && type.equals(DnsRecordType.SOA)
-                    ? DnsReply.of(List.of(authority()))
-                    : DnsReply.NO_DATA;
+            return name.equals(ZONE) ? apex(type) : DnsReply.NO_DATA;
+        }
+        if (name.equals(NAME_SERVER)) {
+            return addresses(List.of(server), type);
         }
         if (name.endsWith("." + SERVICE)) {
             return service(head(name, SERVICE), type);
         }
         if (name.endsWith("." + MEMBER)) {
-            return addresses(members(head(name, MEMBER)), type);
+            return member(head(name, MEMBER), type);
         }
         return name.endsWith("." + ADDRESS) ? addresses(digits(head(name, ADDRESS)), type) : DnsReply.NO_NAME;
+    }
+
+    private DnsReply apex(DnsRecordType type) {
+        if (type.equals(DnsRecordType.NS)) {
+            return DnsReply.of(List.of(Resource.nameServer(NAME_SERVER)));
+        }
+        return type.equals(DnsRecordType.SOA) ? DnsReply.of(List.of(authority())) : DnsReply.NO_DATA;
+    }
+
+    /** A member's name may contain dots, and then the names above it exist (RFC 8020). */
+    private DnsReply member(String head, DnsRecordType type) {
+        List<InetAddress> found = members(head);
+        boolean ancestor = found.isEmpty()
+                && node.view()
+                        .roster()
+                        .any(member -> member.status().live()
+                                && member.name().toLowerCase(Locale.ROOT).endsWith("." + head));
+        return ancestor ? DnsReply.NO_DATA : addresses(found, type);
     }
 
     private static String head(String name, String branch) {
@@ -85,7 +113,7 @@ final class SwarmNames {
     /** Returns what goes with an answer that there is nothing. */
     Resource authority() {
         return Resource.authority(
-                ZONE, (int) services.changes(), node.config().dns().ttlSeconds());
+                ZONE, NAME_SERVER, (int) services.changes(), node.config().dns().ttlSeconds());
     }
 
     private DnsReply service(String head, DnsRecordType type) {

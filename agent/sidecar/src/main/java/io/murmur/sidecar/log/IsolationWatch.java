@@ -105,7 +105,7 @@ public final class IsolationWatch implements Observer {
         if (lost) {
             troubles.begin(Trouble.SEEDS, silence());
         } else if (found) {
-            troubles.end(Trouble.SEEDS, "a seed has answered");
+            troubles.end(Trouble.SEEDS, "a seed has answered, or none is left to wait for");
         }
         if (call != null) {
             troubles.begin(Trouble.KEY, call.why());
@@ -119,7 +119,7 @@ public final class IsolationWatch implements Observer {
                 ? "members remembered from before the start"
                 : "agent.join: " + seeds.stream().map(HostPort::toString).collect(Collectors.joining(", "));
         return "no answer from any seed (" + asked
-                + "), still asking: an agent must run there, be reached by UDP, and have"
+                + "), still asking: a name must have an address, and an agent must run there, be reached by UDP, and have"
                 + " the same security.keys and swarm.id";
     }
 }

@@ -6,6 +6,7 @@ import io.murmur.config.Config.Signatures;
 import io.murmur.config.HeapShares;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.Transitions;
@@ -47,7 +48,7 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
     }
 
     /** Creates the agent and starts it, in place of an earlier one. On the loop. */
-    void begin(Member self, RestoredState restored, List<Address> seeds) {
+    void begin(Member self, RestoredState restored, SeedList seeds) {
         Hasher hasher = new Hasher();
         HeapShares room = HeapShares.of(config);
         Limits limits = config.settings().limits();

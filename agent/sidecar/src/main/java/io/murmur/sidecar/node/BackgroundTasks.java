@@ -2,11 +2,10 @@ package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
 import io.murmur.protocol.host.Event;
-import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.transport.Links;
 import java.lang.System.Logger;
-import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -41,9 +40,9 @@ final class BackgroundTasks implements Observer {
         every(saving, SWEEP_NANOS, node::sweep);
         every(looking, config.membership().healInterval().nanos(), () -> {
             if (seeds.configured()) {
-                List<Address> now = seeds.resolve();
+                SeedList now = seeds.resolve();
                 node.seeds(now);
-                advertised.look(now, Links.now(), node.troubles());
+                advertised.look(now.addresses(), Links.now(), node.troubles());
             }
         });
     }

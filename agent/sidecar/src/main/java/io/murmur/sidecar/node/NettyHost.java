@@ -9,6 +9,7 @@ import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Host;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.membership.Departure;
@@ -116,7 +117,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             Toolkit tools,
             State state,
             State home,
-            List<Address> seeds,
+            SeedList seeds,
             List<Departure> dead,
             Extension.Factory extension) {
         Roster roster = Roster.of(List.of(identity.member()));
@@ -124,7 +125,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         agent = running;
         timers.clear();
         waiting.clear();
-        peers.seeds(seeds);
+        peers.seeds(seeds.addresses());
         running.start(time.now(running), seeds);
         running.await(time.now(running), dead);
         time.begin(loop, this::settle);
@@ -138,8 +139,8 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     }
 
     /** Gives the agent the addresses of its seeds. On the loop. */
-    void seeds(List<Address> seeds) {
-        peers.seeds(seeds);
+    void seeds(SeedList seeds) {
+        peers.seeds(seeds.addresses());
         command((agent, now) -> {
             agent.seeds(now, seeds);
             return true;

@@ -11,8 +11,8 @@ import io.murmur.protocol.gossip.Convergence;
 import io.murmur.protocol.gossip.PublicKeyContent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
@@ -112,13 +112,14 @@ public final class Node implements AutoCloseable {
         all.add(new ClockTrouble(troubles));
         IdentityTrouble identity = new IdentityTrouble(troubles);
         all.add(identity);
+        RestoredState restored = store.restored();
+        Seeds seeds = new Seeds(config.agent().join(), restored.peers());
+        all.add(seeds);
         NettyHost host = NettyHost.open(config, keyring, store, loop, Observer.of(all));
         try {
-            RestoredState restored = store.restored();
-            Seeds seeds = new Seeds(config.agent().join(), restored.peers());
-            List<Address> first = seeds.resolve();
+            SeedList first = seeds.resolve();
             AdvertisedAddress address = AdvertisedAddress.of(
-                            config.agent().advertise(), host.bound(), first, Links.now())
+                            config.agent().advertise(), host.bound(), first.addresses(), Links.now())
                     .tell();
             AgentStart start = new AgentStart(config, store, host, SecondProtocol.of(config, store));
             Member self = start.self(address.address(), Member.following(restored.incarnation()));
@@ -154,7 +155,7 @@ public final class Node implements AutoCloseable {
         RestoredState restored = last.restored(self);
         Member next = self.with(Member.following(restored.incarnation()), Status.ALIVE);
         store.incarnation(next.incarnation());
-        List<Address> first = seeds.resolve();
+        SeedList first = seeds.resolve();
         onLoop(
                 () -> {
                     if (!stopped) {
@@ -182,6 +183,11 @@ public final class Node implements AutoCloseable {
         return store.owner().publicKey();
     }
 
+    /** Returns false until the agent first joins. Until then it cannot say that something does not exist. */
+    public boolean hasJoined() {
+        return seeds.joined();
+    }
+
     public Config config() {
         return config;
     }
@@ -204,11 +210,7 @@ public final class Node implements AutoCloseable {
     public CompletableFuture<Void> take(Config next, Keyring keyring) {
         config = next;
         seeds.places(next.agent().join());
-        tasks.soon(() -> {
-            if (seeds.configured()) {
-                seeds(seeds.resolve());
-            }
-        });
+        tasks.soon(() -> seeds(seeds.resolve()));
         CompletableFuture<Void> taken = new CompletableFuture<>();
         onLoop(
                 () -> {
@@ -352,7 +354,7 @@ public final class Node implements AutoCloseable {
     }
 
     /** Tells the agent where its seeds are. */
-    void seeds(List<Address> seeds) {
+    void seeds(SeedList seeds) {
         // nobody waits for the answer: an agent that has stopped needs no seeds
         onLoop(() -> host.seeds(seeds), new CompletableFuture<>());
     }

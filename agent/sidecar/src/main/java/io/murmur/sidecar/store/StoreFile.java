@@ -5,6 +5,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.state.State;
@@ -205,7 +206,7 @@ final class StoreFile {
         }
     }
 
-    /** Writes the peers that the agent knows. If it knows none, the old ones stay. */
+    /** Writes the peers that the agent knows. If it knows none, the old ones stay, except those that have left. */
     private void write(Roster known, long self) {
         Set<Address> live = new LinkedHashSet<>();
         known.any(member -> {
@@ -220,6 +221,13 @@ final class StoreFile {
             gone.removeAll(live);
             gone.forEach(address -> peers.remove(AddressCodec.bytes(address)));
             live.forEach(address -> peers.putIfAbsent(AddressCodec.bytes(address), new byte[0]));
+        } else if (live.isEmpty()) {
+            met = Set.of();
+            known.forEach(member -> {
+                if (member.status() == Status.LEFT) {
+                    peers.remove(AddressCodec.bytes(member.address()));
+                }
+            });
         }
     }
 

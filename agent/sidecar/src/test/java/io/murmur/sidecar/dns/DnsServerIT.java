@@ -1,5 +1,6 @@
 package io.murmur.sidecar.dns;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,12 +19,16 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,9 +43,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class DnsServerIT {
     private static final int A = 1;
+    private static final int NS = 2;
     private static final int SOA = 6;
     private static final int AAAA = 28;
     private static final int SRV = 33;
+    private static final int AXFR = 252;
+    private static final int SERVFAIL = 2;
     private static final int REFUSED = 5;
     private static final int NXDOMAIN = 3;
 
@@ -122,14 +130,23 @@ class DnsServerIT {
     }
 
     private static Head ask(String name, int type) throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, server.getAddress())) {
-            byte[] question = question(name, type);
+        byte[] answer = exchange(server, question(name, type));
+        return head(answer, answer.length);
+    }
+
+    private static byte[] exchange(InetSocketAddress at, byte[] query) throws IOException {
+        try (DatagramSocket socket = new DatagramSocket(0, at.getAddress())) {
             socket.setSoTimeout(10_000);
-            socket.send(new DatagramPacket(question, question.length, server));
+            socket.send(new DatagramPacket(query, query.length, at));
             DatagramPacket answer = new DatagramPacket(new byte[4_096], 4_096);
             socket.receive(answer);
-            return head(answer.getData(), answer.getLength());
+            return Arrays.copyOf(answer.getData(), answer.getLength());
         }
+    }
+
+    /** Sends a query in hexadecimal digits, and returns the response in them. */
+    private static String exchange(String query) throws IOException {
+        return HexFormat.of().formatHex(exchange(server, HexFormat.of().parseHex(query.replace(" ", ""))));
     }
 
     private static Head askByConnection(String name, int type) throws IOException {
@@ -167,7 +184,12 @@ class DnsServerIT {
             assertEquals(1, head.authorities(), name);
         }
         for (String name : List.of(
-                "sick.service.murmur", "_tcp.service.murmur", "_udp.service.murmur", "service.murmur", "murmur")) {
+                "example.member.murmur",
+                "sick.service.murmur",
+                "_tcp.service.murmur",
+                "_udp.service.murmur",
+                "service.murmur",
+                "murmur")) {
             Head head = ask(name, A);
             assertEquals(0, head.code(), name);
             assertEquals(0, head.answers(), name);
@@ -248,6 +270,61 @@ class DnsServerIT {
             }
         }
         assertEquals(1, ask("web.service.murmur", A).answers());
+    }
+
+    @Test
+    void aQuestionIsRepeatedByteForByte() throws IOException {
+        for (char odd : new char[] {'.', 0xFC, 0}) {
+            byte[] query = question("adaXexample.member.murmur", A);
+            query[16] = (byte) odd;
+
+            byte[] answer = exchange(server, query);
+
+            assertEquals(NXDOMAIN, head(answer, answer.length).code());
+            assertArrayEquals(
+                    Arrays.copyOfRange(query, 12, query.length), Arrays.copyOfRange(answer, 12, query.length));
+        }
+    }
+
+    @Test
+    void aMalformedQueryGetsAnErrorWithAnOptRecordIfItHadOne() throws IOException {
+        String question = "066d75726d757200 0001 0001";
+        String opt = "00002904d0000000000000";
+
+        assertEquals("010281010000000000000000", exchange("0102 0100 0001 0000 0000 0000 066d7572"));
+        assertEquals("010281010000000000000000", exchange("0102 0100 0001 0000 0000 0000 c00c 0001 0001"));
+        assertEquals(
+                "010281010000000000000001" + opt, exchange("0102 0100 0001 0000 0000 0002" + question + opt + opt));
+        assertEquals("010281010000000000000001" + opt, exchange("0102 0100 0000 0000 0000 0001" + opt));
+        assertEquals("010290040000000000000001" + opt, exchange("0102 1000 0000 0000 0000 0001" + opt), "NOTIMP");
+    }
+
+    @Test
+    void theZoneHasANameServerAndIsNotTransferred() throws IOException {
+        assertEquals(1, ask("murmur", NS).answers());
+        assertEquals(1, ask("ns.murmur", A).answers());
+        assertEquals(REFUSED, askByConnection("murmur", AXFR).code());
+    }
+
+    @Test
+    void anAgentThatHasNotJoinedDeniesNothing() throws Exception {
+        try (DatagramSocket silent = new DatagramSocket(0, server.getAddress());
+                Sidecar joining = Sidecar.start(
+                        ConfigReader.read("test", """
+                                agent: {bind: "127.0.0.1:0", join: ["127.0.0.1:%d"]}
+                                api: {bind: "127.0.0.1:0"}
+                                dns: {bind: "127.0.0.1:0"}
+                                """.formatted(silent.getLocalPort()), Map.of()),
+                        Keyring.of("murmur", List.of(Keyring.generate(new SecureRandom()))),
+                        "test",
+                        List.of())) {
+            byte[] answer = exchange(Objects.requireNonNull(joining.dns()).bound(), question("web.service.murmur", A));
+            URI targets = URI.create("http://127.0.0.1:%d/v1/targets"
+                    .formatted(Objects.requireNonNull(joining.api()).bound().getPort()));
+
+            assertEquals(SERVFAIL, head(answer, answer.length).code());
+            assertEquals(503, ((HttpURLConnection) targets.toURL().openConnection()).getResponseCode());
+        }
     }
 
     // --- a real resolver --------------------------------------------------------------------------------------------

@@ -1,0 +1,37 @@
+package io.murmur.sidecar.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.config.Sockets;
+import io.murmur.protocol.roster.Status;
+import io.murmur.sidecar.health.Troubles;
+import io.murmur.sidecar.store.DiskStore;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class SeedsIT {
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void membersThatHaveLeftAreNotRemembered() throws Exception {
+        try (Party party = new Party(Sockets.AUTO);
+                DiskStore store = DiskStore.open(directory, 1 << 20, new Troubles())) {
+            Node last = party.join(store);
+            Node other = party.join();
+            party.awaitComplete();
+            store.save();
+
+            other.leave().join();
+            party.await("it has left", () -> party.believes(last, other.self().id(), Status.LEFT));
+            store.save();
+        }
+        try (DiskStore store = DiskStore.open(directory, 1 << 20, new Troubles())) {
+            assertEquals(List.of(), store.restored().peers());
+        }
+    }
+}
