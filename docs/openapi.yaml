@@ -391,6 +391,7 @@ paths:
         - $ref: "#/components/parameters/writers"
         - $ref: "#/components/parameters/prefix"
         - $ref: "#/components/parameters/of"
+        - $ref: "#/components/parameters/internal"
         - $ref: "#/components/parameters/since"
         - $ref: "#/components/parameters/Last-Event-ID"
       security:
@@ -2185,6 +2186,16 @@ components:
       description: "The id of the member, as `GET /v1/members` shows it."
       schema:
         type: string
+    internal:
+      name: internal
+      in: query
+      description: Whether a watch without `prefix` and `writers` has the entries that agents write for themselves. A list hides them.
+      schema:
+        type: string
+        enum:
+          - hide
+          - show
+        default: hide
     key:
       name: key
       in: path

@@ -56,6 +56,11 @@ record Parameter(
     static final Parameter WAIT =
             query("wait", "How long to wait for the result, such as `30s`. At most `1h`.", Text.ANY, "0s");
     static final Parameter OF = query("of", "What to follow.", new Choice("entries", "members", "all"), "entries");
+    static final Parameter INTERNAL = query(
+            "internal",
+            "Whether a watch without `prefix` and `writers` has the entries that agents write for themselves. A list hides them.",
+            new Choice("hide", "show"),
+            "hide");
     static final Parameter SINCE = query("since", "The `id` of the last event that was received.", Text.ANY, null);
 
     static final Parameter LAST_EVENT_ID = header("Last-Event-ID", "The same as `since`, and wins over it.");

@@ -4,6 +4,7 @@ import static io.murmur.sidecar.api.Parameter.AFTER;
 import static io.murmur.sidecar.api.Parameter.COPIES;
 import static io.murmur.sidecar.api.Parameter.IF_MATCH;
 import static io.murmur.sidecar.api.Parameter.IF_NONE_MATCH;
+import static io.murmur.sidecar.api.Parameter.INTERNAL;
 import static io.murmur.sidecar.api.Parameter.LAST_EVENT_ID;
 import static io.murmur.sidecar.api.Parameter.LIFETIME;
 import static io.murmur.sidecar.api.Parameter.LIMIT;
@@ -181,7 +182,7 @@ final class Routes {
                         .refuses(KEY_SIZE, NOT_FOUND, UNCOUNTED, BUSY, NOT_RUNNING),
                 Route.get("/v1/watch", watches::changes)
                         .does("Follows changes of entries and members, as server-sent events.")
-                        .takes(SCOPE, WRITERS, PREFIX, OF, SINCE, LAST_EVENT_ID)
+                        .takes(SCOPE, WRITERS, PREFIX, OF, INTERNAL, SINCE, LAST_EVENT_ID)
                         .tells(
                                 new Event("ready", "The watch has begun.", null),
                                 new Event("change", "An entry or a member has changed.", ChangeDocument.class),

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.api;
 
 import io.murmur.config.Tags;
+import io.murmur.config.TextFile;
 import io.murmur.sidecar.api.ServiceDocuments.TagsDocument;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.Where;
@@ -25,7 +26,8 @@ record TagRoutes(Services services, Entries entries) {
                         .tells(TagsDocument.class),
                 Route.put("/v1/tags/{tag}", request -> {
                             String name = text(request.key());
-                            String value = text(request.body()).strip();
+                            String value =
+                                    TextFile.withoutMark(text(request.body())).strip();
                             return change(tags -> tags.with(name, value));
                         })
                         .does(

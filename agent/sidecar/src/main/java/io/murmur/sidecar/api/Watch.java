@@ -40,9 +40,16 @@ final class Watch implements ChangeStream, Runnable {
      * Selects changes: entries of a scope whose keys begin in some way, members, or both. Without a prefix, nobody wants the
      * notes of agents about keys that end.
      *
+     * @param internal whether the agents' own entries are wanted even without a prefix
      * @param ends tells when entries end
      */
-    record Wanted(@Nullable Scope scope, boolean members, KeyPrefixes prefixes, long self, Supplier<KeyEnds> ends)
+    record Wanted(
+            @Nullable Scope scope,
+            boolean members,
+            KeyPrefixes prefixes,
+            boolean internal,
+            long self,
+            Supplier<KeyEnds> ends)
             implements Selection {
         private boolean wants(Feed.Change change) {
             Entry entry = change.entry();
@@ -52,7 +59,7 @@ final class Watch implements ChangeStream, Runnable {
             return entry.scope() == scope
                     && prefixes.begin(entry.keyBytes())
                     && (change.ended() || !ends.get().hide(entry)) // it may have come after its end
-                    && !(prefixes.areOpen() && EndNote.is(entry));
+                    && !(prefixes.areOpen() && (EndNote.is(entry) || (!internal && Entries.isReserved(entry))));
         }
 
         @Override

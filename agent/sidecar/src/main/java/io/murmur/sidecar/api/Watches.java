@@ -43,10 +43,11 @@ final class Watches {
         Scope scope = request.scope();
         long self = node.self().id();
         Supplier<KeyEnds> ends = () -> node.view().ends();
+        boolean internal = request.choice(Parameter.INTERNAL).equals("show");
         return switch (request.choice(Parameter.OF)) {
-            case "members" -> new Wanted(null, true, begins, self, ends);
-            case "all" -> new Wanted(scope, true, begins, self, ends);
-            default -> new Wanted(scope, false, begins, self, ends);
+            case "members" -> new Wanted(null, true, begins, internal, self, ends);
+            case "all" -> new Wanted(scope, true, begins, internal, self, ends);
+            default -> new Wanted(scope, false, begins, internal, self, ends);
         };
     }
 

@@ -67,7 +67,7 @@ export function readSoon() {
   }
 }
 
-const watch = new Watch('watch?of=all', (name, change) => {
+const watch = new Watch('watch?of=all&internal=show', (name, change) => {
   if (name === 'change') {
     if (change.member) {
       keep(change.member);

@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -133,6 +134,32 @@ class OwnedKeysIT {
         assertEquals(
                 List.of("2"), page.entries().stream().map(EntryDocument::value).toList());
         assertNull(entry(api(0).get("/v1/entries/seen")).writers());
+    }
+
+    @Test
+    void aWatchHidesTheAgentsOwnEntriesUnlessItAsksForThem() throws Exception {
+        try (Events plain = api(0).events("/v1/watch", null);
+                Events byWriter = api(0).events("/v1/watch?writers=self", null);
+                Events internal = api(0).events("/v1/watch?internal=show", null)) {
+            for (Events events : List.of(plain, byWriter, internal)) {
+                assertEquals("ready", events.next().name());
+            }
+            assertEquals(200, api(0).put("/v1/tags/role", "worker").statusCode());
+            entry(api(0).put("/v1/entries/last?writers=self", "1"));
+            assertEquals(List.of(), internalLabels(plain));
+            assertTrue(internalLabels(byWriter).contains("murmur/tags"));
+            assertTrue(internalLabels(internal).contains("murmur/tags"));
+        }
+    }
+
+    /** Returns the agents' own entries that a watch reports before the key {@code last}. */
+    private static List<String> internalLabels(Events events) throws IOException {
+        List<String> labels = new ArrayList<>();
+        while (!labels.contains("last")) {
+            ChangeDocument change = Json.read(events.next().data(), ChangeDocument.class);
+            labels.add(Objects.requireNonNull(change.entry()).label());
+        }
+        return labels.stream().filter(label -> label.startsWith("murmur/")).toList();
     }
 
     @Test

@@ -99,12 +99,17 @@ final class SyntheticSwarm implements AutoCloseable {
                                 "/v1/watch",
                                 _ -> ApiResponse.stream(channel -> {
                                     Wanted wanted = new Wanted(
-                                            Scope.SWARM, true, new KeyPrefixes(List.of()), self(), () -> KeyEnds.NONE);
+                                            Scope.SWARM,
+                                            true,
+                                            new KeyPrefixes(List.of()),
+                                            true,
+                                            self(),
+                                            () -> KeyEnds.NONE);
                                     Watch watch = new Watch(new EventStream(channel), feed, "change", wanted);
                                     watch.begin(null, TimeUnit.SECONDS.toNanos(10));
                                     return watch;
                                 }))
-                        .takes(Parameter.OF));
+                        .takes(Parameter.OF, Parameter.INTERNAL));
     }
 
     private VersionDocument version() {
