@@ -16,14 +16,48 @@ paths:
       operationId: getEntries
       summary: Lists entries in the order of their keys. Those that agents write by themselves are shown only for a `prefix` or `writers`.
       parameters:
-        - $ref: "#/components/parameters/scope"
-        - $ref: "#/components/parameters/writers"
-        - $ref: "#/components/parameters/prefix"
-        - $ref: "#/components/parameters/limit"
-        - $ref: "#/components/parameters/after"
+        - name: scope
+          in: query
+          required: false
+          description: The scope of the keys. An entry is named by its scope and its key.
+          schema:
+            type: string
+            enum:
+              - agent
+              - group
+              - swarm
+            default: swarm
+        - name: writers
+          in: query
+          required: false
+          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          schema:
+            type: string
+        - name: prefix
+          in: query
+          required: false
+          description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
+          schema:
+            type: string
+        - name: limit
+          in: query
+          required: false
+          description: The most entries of one page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+        - name: after
+          in: query
+          required: false
+          description: The `next` of the page before.
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -48,6 +82,7 @@ paths:
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -88,12 +123,33 @@ paths:
       operationId: deleteEntries
       summary: "Deletes all entries whose keys begin with a `prefix`, or that only `writers` may write. One request deletes up to 4,096."
       parameters:
-        - $ref: "#/components/parameters/scope"
-        - $ref: "#/components/parameters/writers"
-        - $ref: "#/components/parameters/prefix"
+        - name: scope
+          in: query
+          required: false
+          description: The scope of the keys. An entry is named by its scope and its key.
+          schema:
+            type: string
+            enum:
+              - agent
+              - group
+              - swarm
+            default: swarm
+        - name: writers
+          in: query
+          required: false
+          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          schema:
+            type: string
+        - name: prefix
+          in: query
+          required: false
+          description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -135,14 +191,45 @@ paths:
       operationId: getEntriesByKey
       summary: "Reads an entry, or its value alone for `Accept: application/octet-stream`."
       parameters:
-        - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/scope"
-        - $ref: "#/components/parameters/writers"
-        - $ref: "#/components/parameters/If-Match"
-        - $ref: "#/components/parameters/If-None-Match"
+        - name: key
+          in: path
+          required: true
+          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          schema:
+            type: string
+        - name: scope
+          in: query
+          required: false
+          description: The scope of the keys. An entry is named by its scope and its key.
+          schema:
+            type: string
+            enum:
+              - agent
+              - group
+              - swarm
+            default: swarm
+        - name: writers
+          in: query
+          required: false
+          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          schema:
+            type: string
+        - name: If-Match
+          in: header
+          required: false
+          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+          schema:
+            type: string
+        - name: If-None-Match
+          in: header
+          required: false
+          description: The entry must have none of these versions. With `*` there must be no entry.
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -150,7 +237,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Entry"
-            application/octet-stream: {}
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
         "304":
           description: Not Modified
         "400":
@@ -171,22 +261,84 @@ paths:
       operationId: putEntriesByKey
       summary: Writes the body as the value of a key.
       parameters:
-        - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/scope"
-        - $ref: "#/components/parameters/writers"
-        - $ref: "#/components/parameters/ttl"
-        - $ref: "#/components/parameters/lifetime"
-        - $ref: "#/components/parameters/copies"
-        - $ref: "#/components/parameters/within"
-        - $ref: "#/components/parameters/If-Match"
-        - $ref: "#/components/parameters/If-None-Match"
+        - name: key
+          in: path
+          required: true
+          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          schema:
+            type: string
+        - name: scope
+          in: query
+          required: false
+          description: The scope of the keys. An entry is named by its scope and its key.
+          schema:
+            type: string
+            enum:
+              - agent
+              - group
+              - swarm
+            default: swarm
+        - name: writers
+          in: query
+          required: false
+          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          schema:
+            type: string
+        - name: ttl
+          in: query
+          required: false
+          description: "How long the entry stays, such as `30s`, from `1s` to `3650d`. Then it ends by itself."
+          schema:
+            type: string
+        - name: lifetime
+          in: query
+          required: false
+          description: With `owner` the entry is there only while the agent that writes it is a live member.
+          schema:
+            type: string
+            enum:
+              - owner
+              - unlimited
+            default: unlimited
+        - name: copies
+          in: query
+          required: false
+          description: "Agents that must hold the entry before the answer, this one included."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 128
+            default: 1
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 5s
+        - name: If-Match
+          in: header
+          required: false
+          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+          schema:
+            type: string
+        - name: If-None-Match
+          in: header
+          required: false
+          description: The entry must have none of these versions. With `*` there must be no entry.
+          schema:
+            type: string
       requestBody:
         required: true
         content:
-          application/octet-stream: {}
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -227,16 +379,61 @@ paths:
       operationId: deleteEntriesByKey
       summary: Deletes an entry.
       parameters:
-        - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/scope"
-        - $ref: "#/components/parameters/writers"
-        - $ref: "#/components/parameters/copies"
-        - $ref: "#/components/parameters/within"
-        - $ref: "#/components/parameters/If-Match"
-        - $ref: "#/components/parameters/If-None-Match"
+        - name: key
+          in: path
+          required: true
+          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          schema:
+            type: string
+        - name: scope
+          in: query
+          required: false
+          description: The scope of the keys. An entry is named by its scope and its key.
+          schema:
+            type: string
+            enum:
+              - agent
+              - group
+              - swarm
+            default: swarm
+        - name: writers
+          in: query
+          required: false
+          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          schema:
+            type: string
+        - name: copies
+          in: query
+          required: false
+          description: "Agents that must hold the entry before the answer, this one included."
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 128
+            default: 1
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for the copies, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 5s
+        - name: If-Match
+          in: header
+          required: false
+          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+          schema:
+            type: string
+        - name: If-None-Match
+          in: header
+          required: false
+          description: The entry must have none of these versions. With `*` there must be no entry.
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -278,13 +475,43 @@ paths:
       operationId: getProofsByKey
       summary: "Proves what is under a key, or that nothing is."
       parameters:
-        - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/scope"
-        - $ref: "#/components/parameters/writers"
-        - $ref: "#/components/parameters/under"
+        - name: key
+          in: path
+          required: true
+          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          schema:
+            type: string
+        - name: scope
+          in: query
+          required: false
+          description: The scope of the keys. An entry is named by its scope and its key.
+          schema:
+            type: string
+            enum:
+              - agent
+              - group
+              - swarm
+            default: swarm
+        - name: writers
+          in: query
+          required: false
+          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          schema:
+            type: string
+        - name: under
+          in: query
+          required: false
+          description: "The root that the proof leads to: that of this agent's `state`, or the one that all groups of the `swarm` share."
+          schema:
+            type: string
+            enum:
+              - state
+              - swarm
+            default: state
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -305,12 +532,33 @@ paths:
       operationId: getConvergenceByKey
       summary: Estimates how far the swarm agrees on an entry.
       parameters:
-        - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/scope"
-        - $ref: "#/components/parameters/writers"
+        - name: key
+          in: path
+          required: true
+          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          schema:
+            type: string
+        - name: scope
+          in: query
+          required: false
+          description: The scope of the keys. An entry is named by its scope and its key.
+          schema:
+            type: string
+            enum:
+              - agent
+              - group
+              - swarm
+            default: swarm
+        - name: writers
+          in: query
+          required: false
+          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -336,6 +584,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -356,11 +605,22 @@ paths:
       operationId: getCountByKey
       summary: "Counts the agents of the swarm, and those of them that hold an entry."
       parameters:
-        - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/writers"
+        - name: key
+          in: path
+          required: true
+          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          schema:
+            type: string
+        - name: writers
+          in: query
+          required: false
+          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -397,6 +657,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -428,10 +689,16 @@ paths:
       operationId: getMembers
       summary: Lists the agents that this one knows.
       parameters:
-        - $ref: "#/components/parameters/where"
+        - name: where
+          in: query
+          required: false
+          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -448,6 +715,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -464,6 +732,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -478,10 +747,16 @@ paths:
       operationId: deleteMembersById
       summary: Takes a dead member out of service.
       parameters:
-        - $ref: "#/components/parameters/id"
+        - name: id
+          in: path
+          required: true
+          description: "The id of the member, as `GET /v1/members` shows it."
+          schema:
+            type: string
       security:
         - token:
             - admin
+        - {}
       responses:
         "200":
           description: OK
@@ -507,6 +782,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -526,6 +802,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -545,6 +822,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -572,6 +850,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -596,6 +875,7 @@ paths:
       security:
         - token:
             - write
+        - {}
       responses:
         "201":
           description: Created
@@ -637,11 +917,23 @@ paths:
       operationId: getQuestionsByQuestion
       summary: "Shows a question, and its result if it has one."
       parameters:
-        - $ref: "#/components/parameters/question"
-        - $ref: "#/components/parameters/wait"
+        - name: question
+          in: path
+          required: true
+          description: "The id of the question, or as much of its beginning as no other question has."
+          schema:
+            type: string
+        - name: wait
+          in: query
+          required: false
+          description: "How long to wait for the result, such as `30s`. At most `1h`."
+          schema:
+            type: string
+            default: 0s
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -661,10 +953,16 @@ paths:
       operationId: deleteQuestionsByQuestion
       summary: Takes back a question that this agent asked. The voters agree on that too.
       parameters:
-        - $ref: "#/components/parameters/question"
+        - name: question
+          in: path
+          required: true
+          description: "The id of the question, or as much of its beginning as no other question has."
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -709,7 +1007,12 @@ paths:
       operationId: putQuestionsByQuestionAnswer
       summary: "Answers a question in the name of this agent, once and for all."
       parameters:
-        - $ref: "#/components/parameters/question"
+        - name: question
+          in: path
+          required: true
+          description: "The id of the question, or as much of its beginning as no other question has."
+          schema:
+            type: string
       requestBody:
         required: true
         content:
@@ -719,6 +1022,7 @@ paths:
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -748,10 +1052,16 @@ paths:
       operationId: getDecisionsByQuestionCertificate
       summary: Proves the result of a question to a stranger.
       parameters:
-        - $ref: "#/components/parameters/question"
+        - name: question
+          in: path
+          required: true
+          description: "The id of the question, or as much of its beginning as no other question has."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -774,6 +1084,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -791,10 +1102,16 @@ paths:
       operationId: getVotersByVoterEvidence
       summary: Proves that a voter lied. The voter is named by its name or id.
       parameters:
-        - $ref: "#/components/parameters/voter"
+        - name: voter
+          in: path
+          required: true
+          description: The name or id of the voter.
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -817,6 +1134,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -838,10 +1156,14 @@ paths:
       requestBody:
         required: true
         content:
-          application/octet-stream: {}
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
       security:
         - token:
             - admin
+        - {}
       responses:
         "200":
           description: OK
@@ -888,10 +1210,14 @@ paths:
       requestBody:
         required: true
         content:
-          application/octet-stream: {}
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
       security:
         - token:
             - admin
+        - {}
       responses:
         "200":
           description: OK
@@ -933,11 +1259,22 @@ paths:
       operationId: getLedgerByKey
       summary: "Reads a key of the ledger, or its value alone for `Accept: application/octet-stream`."
       parameters:
-        - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/deadline"
+        - name: key
+          in: path
+          required: true
+          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          schema:
+            type: string
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -945,7 +1282,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/LedgerKey"
-            application/octet-stream: {}
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: There is nothing here. `no-ledger`: This agent has no ledger."
@@ -961,17 +1301,41 @@ paths:
       operationId: putLedgerByKey
       summary: "Writes the body to a key of the ledger. A condition is one version to match, or `If-None-Match: *`."
       parameters:
-        - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/deadline"
-        - $ref: "#/components/parameters/If-Match"
-        - $ref: "#/components/parameters/If-None-Match"
+        - name: key
+          in: path
+          required: true
+          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          schema:
+            type: string
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
+        - name: If-Match
+          in: header
+          required: false
+          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+          schema:
+            type: string
+        - name: If-None-Match
+          in: header
+          required: false
+          description: The entry must have none of these versions. With `*` there must be no entry.
+          schema:
+            type: string
       requestBody:
         required: true
         content:
-          application/octet-stream: {}
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -1003,12 +1367,28 @@ paths:
       operationId: deleteLedgerByKey
       summary: "Deletes a key of the ledger, and tells the version that it had."
       parameters:
-        - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/deadline"
-        - $ref: "#/components/parameters/If-Match"
+        - name: key
+          in: path
+          required: true
+          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          schema:
+            type: string
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
+        - name: If-Match
+          in: header
+          required: false
+          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -1041,12 +1421,28 @@ paths:
       operationId: getLedger-proofsByKey
       summary: "Proves what is under a key of the ledger, or that nothing is."
       parameters:
-        - $ref: "#/components/parameters/key"
-        - $ref: "#/components/parameters/version"
-        - $ref: "#/components/parameters/deadline"
+        - name: key
+          in: path
+          required: true
+          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          schema:
+            type: string
+        - name: version
+          in: query
+          required: false
+          description: "The version of a write to prove, even if the key has changed since."
+          schema:
+            type: string
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1073,13 +1469,37 @@ paths:
       operationId: getLedger
       summary: "Lists keys of the ledger in their order, up to 1,000 a page."
       parameters:
-        - $ref: "#/components/parameters/prefix"
-        - $ref: "#/components/parameters/limit"
-        - $ref: "#/components/parameters/after"
-        - $ref: "#/components/parameters/deadline"
+        - name: prefix
+          in: query
+          required: false
+          description: Only keys of the ledger that begin with this text.
+          schema:
+            type: string
+        - name: limit
+          in: query
+          required: false
+          description: The most entries of one page.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
+        - name: after
+          in: query
+          required: false
+          description: The `next` of the page before.
+          schema:
+            type: string
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1102,7 +1522,12 @@ paths:
       operationId: postLedger
       summary: "Takes all steps of a transaction at one moment, or none."
       parameters:
-        - $ref: "#/components/parameters/deadline"
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       requestBody:
         required: true
         content:
@@ -1112,6 +1537,7 @@ paths:
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -1141,12 +1567,28 @@ paths:
       operationId: getLedger-watch
       summary: "Follows keys of the ledger, as server-sent events."
       parameters:
-        - $ref: "#/components/parameters/prefix"
-        - $ref: "#/components/parameters/since"
-        - $ref: "#/components/parameters/Last-Event-ID"
+        - name: prefix
+          in: query
+          required: false
+          description: Only keys of the ledger that begin with this text.
+          schema:
+            type: string
+        - name: since
+          in: query
+          required: false
+          description: The `id` of the last event that was received.
+          schema:
+            type: string
+        - name: Last-Event-ID
+          in: header
+          required: false
+          description: "The same as `since`, and wins over it."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1192,6 +1634,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1209,10 +1652,16 @@ paths:
       operationId: getSessions
       summary: Lists the open sessions.
       parameters:
-        - $ref: "#/components/parameters/deadline"
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1233,17 +1682,35 @@ paths:
           $ref: "#/components/responses/Problem"
     post:
       operationId: postSessions
-      summary: "Opens a session. It ends if it is not renewed in time, or if this agent dies."
+      summary: Opens a session. It expires if it is not renewed in time.
       parameters:
-        - $ref: "#/components/parameters/ttl"
-        - $ref: "#/components/parameters/deadline"
-      requestBody:
-        required: true
-        content:
-          application/octet-stream: {}
+        - name: ttl
+          in: query
+          required: false
+          description: "How long the session lasts after each renewal, from `1s` to `1d`."
+          schema:
+            type: string
+            default: 15s
+        - name: lockDelay
+          in: query
+          required: false
+          description: Whether the session keeps its locks until it expires when it is ended without `force`.
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -1273,15 +1740,22 @@ paths:
       operationId: putSessionsBySession
       summary: Renews a session.
       parameters:
-        - $ref: "#/components/parameters/session"
-        - $ref: "#/components/parameters/deadline"
-      requestBody:
-        required: true
-        content:
-          application/octet-stream: {}
+        - name: session
+          in: path
+          required: true
+          description: The id of the session.
+          schema:
+            type: string
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -1308,13 +1782,34 @@ paths:
           $ref: "#/components/responses/Problem"
     delete:
       operationId: deleteSessionsBySession
-      summary: "Ends a session if it is open, and releases its locks."
+      summary: "Ends a session if it is open, and releases its locks after its lock delay, if any."
       parameters:
-        - $ref: "#/components/parameters/session"
-        - $ref: "#/components/parameters/deadline"
+        - name: session
+          in: path
+          required: true
+          description: The id of the session.
+          schema:
+            type: string
+        - name: force
+          in: query
+          required: false
+          description: "Whether to release the locks at once, even if the session has a lock delay."
+          schema:
+            type: string
+            enum:
+              - "true"
+              - "false"
+            default: "false"
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "204":
           description: No Content
@@ -1340,11 +1835,22 @@ paths:
       operationId: getLocksByLock
       summary: "Shows the holders of a lock, semaphore or leader key."
       parameters:
-        - $ref: "#/components/parameters/lock"
-        - $ref: "#/components/parameters/deadline"
+        - name: lock
+          in: path
+          required: true
+          description: The name of the lock.
+          schema:
+            type: string
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1367,18 +1873,51 @@ paths:
       operationId: putLocksByLock
       summary: Takes a lock for a session. The body is a text that others read of the holder.
       parameters:
-        - $ref: "#/components/parameters/lock"
-        - $ref: "#/components/parameters/session"
-        - $ref: "#/components/parameters/permits"
-        - $ref: "#/components/parameters/wait"
-        - $ref: "#/components/parameters/deadline"
+        - name: lock
+          in: path
+          required: true
+          description: The name of the lock.
+          schema:
+            type: string
+        - name: session
+          in: query
+          required: true
+          description: The id of the session. It must be given.
+          schema:
+            type: string
+        - name: permits
+          in: query
+          required: false
+          description: How many sessions may hold the lock. All of them must say the same.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 256
+            default: 1
+        - name: wait
+          in: query
+          required: false
+          description: "How long to wait for the result, such as `30s`. At most `1h`."
+          schema:
+            type: string
+            default: 0s
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       requestBody:
         required: true
         content:
-          application/octet-stream: {}
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -1410,12 +1949,28 @@ paths:
       operationId: deleteLocksByLock
       summary: Releases a lock if the session holds it.
       parameters:
-        - $ref: "#/components/parameters/lock"
-        - $ref: "#/components/parameters/session"
-        - $ref: "#/components/parameters/deadline"
+        - name: lock
+          in: path
+          required: true
+          description: The name of the lock.
+          schema:
+            type: string
+        - name: session
+          in: query
+          required: true
+          description: The id of the session. It must be given.
+          schema:
+            type: string
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "204":
           description: No Content
@@ -1440,13 +1995,10 @@ paths:
     post:
       operationId: postReload
       summary: Has the agent read its configuration and its keys again.
-      requestBody:
-        required: true
-        content:
-          application/octet-stream: {}
       security:
         - token:
             - admin
+        - {}
       responses:
         "200":
           description: OK
@@ -1466,6 +2018,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1478,13 +2031,10 @@ paths:
     post:
       operationId: postKeys
       summary: Makes a new key and gives it to all agents.
-      requestBody:
-        required: true
-        content:
-          application/octet-stream: {}
       security:
         - token:
             - admin
+        - {}
       responses:
         "200":
           description: OK
@@ -1505,14 +2055,16 @@ paths:
       operationId: putKeysById
       summary: Gives all agents a key that this one has in its file.
       parameters:
-        - $ref: "#/components/parameters/id"
-      requestBody:
-        required: true
-        content:
-          application/octet-stream: {}
+        - name: id
+          in: path
+          required: true
+          description: "The id of the swarm's key, as `GET /v1/keys` shows it."
+          schema:
+            type: string
       security:
         - token:
             - admin
+        - {}
       responses:
         "200":
           description: OK
@@ -1535,10 +2087,16 @@ paths:
       operationId: deleteKeysById
       summary: Has all agents forget a key with which none of them seals.
       parameters:
-        - $ref: "#/components/parameters/id"
+        - name: id
+          in: path
+          required: true
+          description: "The id of the swarm's key, as `GET /v1/keys` shows it."
+          schema:
+            type: string
       security:
         - token:
             - admin
+        - {}
       responses:
         "200":
           description: OK
@@ -1562,14 +2120,16 @@ paths:
       operationId: putKeysByIdUse
       summary: Has all agents seal with a key that all of them have.
       parameters:
-        - $ref: "#/components/parameters/id"
-      requestBody:
-        required: true
-        content:
-          application/octet-stream: {}
+        - name: id
+          in: path
+          required: true
+          description: "The id of the swarm's key, as `GET /v1/keys` shows it."
+          schema:
+            type: string
       security:
         - token:
             - admin
+        - {}
       responses:
         "200":
           description: OK
@@ -1593,16 +2153,35 @@ paths:
       operationId: postEventsByName
       summary: "Tells an event to the agents that run. The body is its payload, up to 512 bytes."
       parameters:
-        - $ref: "#/components/parameters/name"
-        - $ref: "#/components/parameters/zone"
-        - $ref: "#/components/parameters/where"
+        - name: name
+          in: path
+          required: true
+          description: The name of the event.
+          schema:
+            type: string
+        - name: zone
+          in: query
+          required: false
+          description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
+          schema:
+            type: string
+        - name: where
+          in: query
+          required: false
+          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          schema:
+            type: string
       requestBody:
         required: true
         content:
-          application/octet-stream: {}
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -1638,17 +2217,42 @@ paths:
       operationId: postQueriesByName
       summary: "Asks the agents that run, and gathers their answers. The body is what is sent with it, up to 512 bytes."
       parameters:
-        - $ref: "#/components/parameters/name"
-        - $ref: "#/components/parameters/zone"
-        - $ref: "#/components/parameters/where"
-        - $ref: "#/components/parameters/within"
+        - name: name
+          in: path
+          required: true
+          description: The name of the query.
+          schema:
+            type: string
+        - name: zone
+          in: query
+          required: false
+          description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
+          schema:
+            type: string
+        - name: where
+          in: query
+          required: false
+          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          schema:
+            type: string
+        - name: within
+          in: query
+          required: false
+          description: "How long to wait for answers, such as `500ms`. At most `1m`."
+          schema:
+            type: string
+            default: 2s
       requestBody:
         required: true
         content:
-          application/octet-stream: {}
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -1684,12 +2288,28 @@ paths:
       operationId: getEvents
       summary: "Follows the events for this agent, as server-sent events."
       parameters:
-        - $ref: "#/components/parameters/name"
-        - $ref: "#/components/parameters/since"
-        - $ref: "#/components/parameters/Last-Event-ID"
+        - name: name
+          in: query
+          required: false
+          description: Only events with this name.
+          schema:
+            type: string
+        - name: since
+          in: query
+          required: false
+          description: The `id` of the last event that was received.
+          schema:
+            type: string
+        - name: Last-Event-ID
+          in: header
+          required: false
+          description: "The same as `since`, and wins over it."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1718,15 +2338,53 @@ paths:
       operationId: getChoose
       summary: Chooses agents for a task. All agents with the same state and members choose the same.
       parameters:
-        - $ref: "#/components/parameters/count"
-        - $ref: "#/components/parameters/by"
-        - $ref: "#/components/parameters/spread"
-        - $ref: "#/components/parameters/task"
-        - $ref: "#/components/parameters/zone"
-        - $ref: "#/components/parameters/where"
+        - name: count
+          in: query
+          required: false
+          description: How many agents.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 100
+            default: 1
+        - name: by
+          in: query
+          required: false
+          description: "What makes an agent better: `load`, `latency` or both with a comma between, each with its weight, such as `load:3,latency`. Without it all are equally good."
+          schema:
+            type: string
+        - name: spread
+          in: query
+          required: false
+          description: With `zone` the agents are as far from each other as can be.
+          schema:
+            type: string
+            enum:
+              - none
+              - zone
+            default: none
+        - name: task
+          in: query
+          required: false
+          description: "The name of the task. It decides between agents that are equally good, for each task in another way."
+          schema:
+            type: string
+        - name: zone
+          in: query
+          required: false
+          description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
+          schema:
+            type: string
+        - name: where
+          in: query
+          required: false
+          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1743,6 +2401,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1757,14 +2416,51 @@ paths:
       operationId: getServicesByService
       summary: Finds a service.
       parameters:
-        - $ref: "#/components/parameters/service"
-        - $ref: "#/components/parameters/where"
-        - $ref: "#/components/parameters/health"
-        - $ref: "#/components/parameters/order"
-        - $ref: "#/components/parameters/most"
+        - name: service
+          in: path
+          required: true
+          description: The name of the service.
+          schema:
+            type: string
+        - name: where
+          in: query
+          required: false
+          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          schema:
+            type: string
+        - name: health
+          in: query
+          required: false
+          description: "Which services: those that are `good`, or `any`."
+          schema:
+            type: string
+            enum:
+              - good
+              - any
+            default: good
+        - name: order
+          in: query
+          required: false
+          description: "The nearest first. Those that are equally near come in the same order each time, or `shuffled`."
+          schema:
+            type: string
+            enum:
+              - nearest
+              - shuffled
+            default: nearest
+        - name: most
+          in: query
+          required: false
+          description: The most services to answer.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1778,7 +2474,12 @@ paths:
       operationId: putServicesByService
       summary: "Registers a service beside this agent, or replaces it."
       parameters:
-        - $ref: "#/components/parameters/service"
+        - name: service
+          in: path
+          required: true
+          description: The name of the service.
+          schema:
+            type: string
       requestBody:
         required: true
         content:
@@ -1788,6 +2489,7 @@ paths:
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -1828,11 +2530,22 @@ paths:
       operationId: deleteServicesByService
       summary: Takes a service back.
       parameters:
-        - $ref: "#/components/parameters/service"
-        - $ref: "#/components/parameters/id"
+        - name: service
+          in: path
+          required: true
+          description: The name of the service.
+          schema:
+            type: string
+        - name: id
+          in: query
+          required: false
+          description: "The id of the service, if that is not its name."
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "204":
           description: No Content
@@ -1870,14 +2583,51 @@ paths:
       operationId: getServicesByServiceWatch
       summary: "Follows where a service is, as server-sent events."
       parameters:
-        - $ref: "#/components/parameters/service"
-        - $ref: "#/components/parameters/where"
-        - $ref: "#/components/parameters/health"
-        - $ref: "#/components/parameters/order"
-        - $ref: "#/components/parameters/most"
+        - name: service
+          in: path
+          required: true
+          description: The name of the service.
+          schema:
+            type: string
+        - name: where
+          in: query
+          required: false
+          description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
+          schema:
+            type: string
+        - name: health
+          in: query
+          required: false
+          description: "Which services: those that are `good`, or `any`."
+          schema:
+            type: string
+            enum:
+              - good
+              - any
+            default: good
+        - name: order
+          in: query
+          required: false
+          description: "The nearest first. Those that are equally near come in the same order each time, or `shuffled`."
+          schema:
+            type: string
+            enum:
+              - nearest
+              - shuffled
+            default: nearest
+        - name: most
+          in: query
+          required: false
+          description: The most services to answer.
+          schema:
+            type: integer
+            minimum: 1
+            maximum: 10000
+            default: 100
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1900,15 +2650,22 @@ paths:
       operationId: postServicesByServiceBeat
       summary: Says that a service with a `ttl` is alive.
       parameters:
-        - $ref: "#/components/parameters/service"
-        - $ref: "#/components/parameters/id"
-      requestBody:
-        required: true
-        content:
-          application/octet-stream: {}
+        - name: service
+          in: path
+          required: true
+          description: The name of the service.
+          schema:
+            type: string
+        - name: id
+          in: query
+          required: false
+          description: "The id of the service, if that is not its name."
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "204":
           description: No Content
@@ -1922,10 +2679,16 @@ paths:
       operationId: getTargets
       summary: "Lists services for Prometheus, as its `http_sd_configs` read them, healthy or not."
       parameters:
-        - $ref: "#/components/parameters/service"
+        - name: service
+          in: query
+          required: false
+          description: "The service to scrape. May be there several times. By default that is `murmur-agent`, the agents with `services.metrics`."
+          schema:
+            type: string
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1947,6 +2710,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK
@@ -1961,14 +2725,23 @@ paths:
       operationId: putTagsByTag
       summary: "Gives this agent a tag, until it starts again or reads other ones. The body is its value."
       parameters:
-        - $ref: "#/components/parameters/tag"
+        - name: tag
+          in: path
+          required: true
+          description: The name of the tag.
+          schema:
+            type: string
       requestBody:
         required: true
         content:
-          application/octet-stream: {}
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -2003,10 +2776,16 @@ paths:
       operationId: deleteTagsByTag
       summary: Takes a tag from this agent.
       parameters:
-        - $ref: "#/components/parameters/tag"
+        - name: tag
+          in: path
+          required: true
+          description: The name of the tag.
+          schema:
+            type: string
       security:
         - token:
             - write
+        - {}
       responses:
         "200":
           description: OK
@@ -2044,6 +2823,7 @@ paths:
       security:
         - token:
             - read
+        - {}
       responses:
         "200":
           description: OK

@@ -58,14 +58,29 @@ public interface Ledger {
      */
     CompletableFuture<LedgerWatch> watch(String prefix, String cursor);
 
-    /** Opens a session and returns its id. It ends if it is not renewed in time, or if the swarm finds this agent dead. */
-    CompletableFuture<Long> openSession(Duration ttl);
+    /** Opens a session without a lock delay, and returns its id. It expires if it is not renewed in time. */
+    default CompletableFuture<Long> openSession(Duration ttl) {
+        return openSession(ttl, false);
+    }
+
+    /**
+     * Opens a session and returns its id. It expires if it is not renewed in time.
+     *
+     * @param lockDelay whether it keeps its locks until it expires when it is {@linkplain #revokeSession revoked}
+     */
+    CompletableFuture<Long> openSession(Duration ttl, boolean lockDelay);
 
     /** Gives a session its whole time to live again. Fails with {@code NO_SESSION} if it has ended. */
     CompletableFuture<LedgerSession> renewSession(long session);
 
     /** Ends a session and releases its locks. Returns whether it was open. */
     CompletableFuture<Boolean> closeSession(long session);
+
+    /**
+     * Ends a session whose holder may still be at work, and returns whether it was open. With a lock delay it can no longer be
+     * renewed, and stays open until it expires or is closed. Without one it is closed at once.
+     */
+    CompletableFuture<Boolean> revokeSession(long session);
 
     /** Lists the open sessions. */
     CompletableFuture<List<LedgerSession>> sessions();

@@ -9,7 +9,6 @@ import io.murmur.ledger.request.ShardCalls;
 import io.murmur.ledger.request.TwoPhaseCommit;
 import io.murmur.ledger.state.KeyTree;
 import io.murmur.ledger.state.OpenTransaction;
-import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.ShardState;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A leader's care for the state of its shard: its clock, what dead agents have left behind, and its root. */
+/** A leader's care for the state of its shard: the clock that expires sessions, abandoned transactions, and its root. */
 final class ShardKeeper {
 
     /** A transaction that is open for this long counts as left by its agent. */
@@ -44,20 +43,11 @@ final class ShardKeeper {
             if (!sessions.isEmpty() || !open.isEmpty()) {
                 var _ = calls.mark(slot.shard(), terms);
             }
-            for (LedgerSession session : sessions) {
-                if (isDead(session.owner())) {
-                    var _ = calls.submit(slot.shard(), new ShardCommand.CloseSession(session.id()), terms);
-                }
-            }
             long now = replica.read(ShardState::nowMillis);
             open.stream()
                     .filter(each -> now - each.sinceMillis() > ABANDONED_MILLIS)
                     .forEach(this::resolve);
         });
-    }
-
-    private boolean isDead(String agent) {
-        return node.cards().named(agent).filter(seen -> !seen.alive()).isPresent();
     }
 
     private void resolve(OpenTransaction transaction) {

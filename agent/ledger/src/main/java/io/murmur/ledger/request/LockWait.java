@@ -52,7 +52,7 @@ final class LockWait {
             } else if (stays && lock.token(wish.session()).isEmpty()) {
                 queued = true;
                 awaitChange(position);
-            } else if (!result.complete(lock)) {
+            } else if (!result.complete(SessionCalls.forClients(lock))) {
                 withdraw();
             }
         });

@@ -122,35 +122,33 @@ public final class RoutedLedger implements Ledger {
     }
 
     @Override
-    public CompletableFuture<Long> openSession(Duration ttl) {
+    public CompletableFuture<Long> openSession(Duration ttl, boolean lockDelay) {
         return request(shards -> {
             StepRules.require(
                     ttl.compareTo(LedgerLimits.TTL_MIN) >= 0 && ttl.compareTo(LedgerLimits.TTL_MAX) <= 0,
                     "a session lives from a second to a day");
-            return sessions(shards, new ShardCommand.OpenSession(name, ttl))
-                    .thenApply(opened -> opened.getFirst().id());
+            return new SessionCalls(shards, terms()).open(name, ttl, lockDelay);
         });
     }
 
     @Override
     public CompletableFuture<LedgerSession> renewSession(long session) {
-        return request(shards ->
-                sessions(shards, new ShardCommand.RenewSession(session)).thenApply(List::getFirst));
+        return request(shards -> new SessionCalls(shards, terms()).renew(session));
     }
 
     @Override
     public CompletableFuture<Boolean> closeSession(long session) {
-        return request(shards -> shards.flag(Sharding.LOCK_SHARD, new ShardCommand.CloseSession(session), terms()));
+        return request(shards -> new SessionCalls(shards, terms()).close(session));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> revokeSession(long session) {
+        return request(shards -> new SessionCalls(shards, terms()).revoke(session));
     }
 
     @Override
     public CompletableFuture<List<LedgerSession>> sessions() {
-        return request(shards -> sessions(shards, new ShardCommand.ListSessions()));
-    }
-
-    private CompletableFuture<List<LedgerSession>> sessions(ShardLanes shards, ShardCommand command) {
-        return shards.submit(Sharding.LOCK_SHARD, command, terms())
-                .thenApply(answer -> ((ShardAnswer.Sessions) answer).sessions());
+        return request(shards -> new SessionCalls(shards, terms()).list());
     }
 
     @Override
@@ -183,7 +181,7 @@ public final class RoutedLedger implements Ledger {
         return request(shards -> {
             StepRules.checkKey(lock);
             return shards.submit(Sharding.LOCK_SHARD, new ShardCommand.ReadLock(lock), terms())
-                    .thenApply(answer -> ((ShardAnswer.Locked) answer).lock());
+                    .thenApply(answer -> SessionCalls.forClients(((ShardAnswer.Locked) answer).lock()));
         });
     }
 

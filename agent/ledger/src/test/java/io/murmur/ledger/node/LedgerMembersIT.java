@@ -68,7 +68,7 @@ class LedgerMembersIT {
     }
 
     @Test
-    void aDeadMemberIsReplacedAndItsSessionsEnd(@TempDir Path folder) throws IOException {
+    void aDeadMemberIsReplacedAndItsSessionsLastUntilTheyExpire(@TempDir Path folder) throws IOException {
         // The snapshot must also arrive in a directory that is named by a relative path and a link.
         Path link = Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("disk")));
         try (LedgerCluster cluster =
@@ -77,13 +77,13 @@ class LedgerMembersIT {
                     Duration.ofMillis(200), Duration.ofSeconds(30), Duration.ofSeconds(1), 10);
             cluster.durable = false;
             cluster.start("a", "b", "c");
-            cluster.at("c").openSession(Duration.ofHours(1)).join();
+            long lasting = cluster.at("c").openSession(Duration.ofHours(1)).join();
             cluster.at("a").openSession(Duration.ofSeconds(1)).join();
             count(cluster.at("a"), 20);
             cluster.stop("c");
             cluster.await(
-                    "both sessions end",
-                    () -> cluster.status("a").shards().getFirst().sessions() == 0);
+                    "the short session expires",
+                    () -> cluster.status("a").shards().getFirst().sessions() == 1);
             assertEquals(
                     List.of("a", "b", "c"),
                     cluster.status("a").shards().getFirst().members());
@@ -96,6 +96,7 @@ class LedgerMembersIT {
                     () -> !cluster.seen(LedgerEvent.SnapshotInstalled.class).isEmpty());
             cluster.stop("a");
             assertEquals(text("20"), cluster.at("d").get("n").join().value());
+            assertEquals("c", cluster.at("d").renewSession(lasting).join().owner());
         }
     }
 

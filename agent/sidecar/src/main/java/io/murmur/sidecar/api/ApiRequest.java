@@ -27,8 +27,7 @@ final class ApiRequest {
     private final HttpHeaders headers;
     private final byte[] body;
     private final Creation creation;
-    private final int keyBegins;
-    private final int keyEnds;
+    private final @Nullable Route route;
 
     private ApiRequest(
             Caller caller,
@@ -38,8 +37,7 @@ final class ApiRequest {
             HttpHeaders headers,
             byte[] body,
             Creation creation,
-            int keyBegins,
-            int keyEnds) {
+            @Nullable Route route) {
         this.caller = caller;
         this.method = method;
         this.path = path;
@@ -47,8 +45,7 @@ final class ApiRequest {
         this.headers = headers;
         this.body = body;
         this.creation = creation;
-        this.keyBegins = keyBegins;
-        this.keyEnds = keyEnds;
+        this.route = route;
     }
 
     static ApiRequest of(Caller caller, FullHttpRequest request, Target target, Creation creation) throws Refused {
@@ -61,8 +58,7 @@ final class ApiRequest {
                 request.headers(),
                 body,
                 creation,
-                0,
-                target.path().length());
+                null);
     }
 
     private static Map<String, List<String>> parameters(@Nullable String query) throws Refused {
@@ -78,9 +74,7 @@ final class ApiRequest {
 
     /** Returns this request for the handler of a route, which reads the key from the path. */
     ApiRequest by(Route route) {
-        int begins = route.prefix().length();
-        int ends = path.length() - (begins == path.length() ? 0 : route.suffix().length());
-        return new ApiRequest(caller, method, path, parameters, headers, body, creation, begins, ends);
+        return new ApiRequest(caller, method, path, parameters, headers, body, creation, route);
     }
 
     Caller caller() {
@@ -111,6 +105,8 @@ final class ApiRequest {
     }
 
     byte[] body() {
+        assert route == null || route.reads() != null
+                : route.path() + " must declare its body with reads or readsBytes";
         return body;
     }
 
@@ -194,7 +190,10 @@ final class ApiRequest {
 
     /** Decodes what stands in the path for the name in braces. A slash in it needs no escape. */
     byte[] key() throws Refused {
-        return percentDecoded(path.substring(keyBegins, keyEnds));
+        int begins = route == null ? 0 : route.prefix().length();
+        int suffix =
+                route == null || begins == path.length() ? 0 : route.suffix().length();
+        return percentDecoded(path.substring(begins, path.length() - suffix));
     }
 
     private static byte[] percentDecoded(String text) throws Refused {

@@ -77,8 +77,10 @@ final class ApiResponse {
 
     static ApiResponse problem(Problem problem) {
         ApiResponse response = new ApiResponse(problem.status(), PROBLEM, Json.bytes(problem), null);
+        if (problem.status() == 401 || problem.type().equals(ProblemKind.ROLE.type())) {
+            return response.with("WWW-Authenticate", TokenDoor.challenge(problem));
+        }
         return switch (problem.status()) {
-            case 401 -> response.with("WWW-Authenticate", "Bearer");
             case 415 -> response.with("Accept-Encoding", "identity");
             case 429 -> response.with("Retry-After", "1");
             default -> response;

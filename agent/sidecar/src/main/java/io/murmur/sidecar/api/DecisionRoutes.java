@@ -103,6 +103,7 @@ record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) {
                                 request -> ApiResponse.json(200, voters.found(request.body(), request.creation())))
                         .needs(AccessRole.ADMIN)
                         .does("Tells the swarm its voters. The body is the file that `murmur ca found` makes.")
+                        .readsBytes()
                         .tells(EpochDocument.class)
                         .refuses(writing)
                         .refuses(NO_AUTHORITY, FORGED, FOUNDED),
@@ -113,6 +114,7 @@ record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) {
                         .does(
                                 "Tells the swarm that a passport holds no longer. The body is a file that `murmur ca revoke`"
                                         + " makes.")
+                        .readsBytes()
                         .tells(RevocationDocument.class)
                         .refuses(writing)
                         .refuses(NO_AUTHORITY, FORGED));

@@ -36,6 +36,7 @@ record EventRoutes(Posting posting, Asking asking, EventInbox inbox, Watches wat
                 Route.post("/v1/events/{name}", posting::send)
                         .does("Tells an event to the agents that run. The body is its payload, up to 512 bytes.")
                         .takes(Posting.ZONE, TagRoutes.WHERE)
+                        .readsBytes()
                         .tells(EventDocument.class)
                         .refuses(writing)
                         .refuses(EVENTS),
@@ -44,6 +45,7 @@ record EventRoutes(Posting posting, Asking asking, EventInbox inbox, Watches wat
                                 "Asks the agents that run, and gathers their answers. The body is what is sent with it, up to"
                                         + " 512 bytes.")
                         .takes(Posting.ZONE, TagRoutes.WHERE, Asking.WITHIN)
+                        .readsBytes()
                         .tells(QueryDocument.class)
                         .refuses(writing)
                         .refuses(EVENTS, UNCOUNTED),

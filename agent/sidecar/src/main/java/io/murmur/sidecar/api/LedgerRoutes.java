@@ -35,7 +35,12 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
             "How long the session lasts after each renewal, from `1s` to `1d`.",
             Parameter.Text.ANY,
             "15s");
-    static final Parameter SESSION = Parameter.query("session", "The id of the session. It must be given.");
+    static final Parameter SESSION =
+            new Parameter("session", false, "The id of the session. It must be given.", Parameter.Text.REQUIRED, null);
+    static final Parameter LOCK_DELAY = Parameter.flag(
+            "lockDelay", "Whether the session keeps its locks until it expires when it is ended without `force`.");
+    static final Parameter FORCE =
+            Parameter.flag("force", "Whether to release the locks at once, even if the session has a lock delay.");
     static final Parameter PERMITS = new Parameter(
             "permits",
             false,
@@ -71,6 +76,7 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
                         .does(
                                 "Writes the body to a key of the ledger. A condition is one version to match, or `If-None-Match: *`.")
                         .takes(DEADLINE, Parameter.IF_MATCH, Parameter.IF_NONE_MATCH)
+                        .readsBytes()
                         .tells(LedgerKeyDocument.class)
                         .refuses(WRITING)
                         .refuses(ProblemKind.PRECONDITION),
@@ -141,8 +147,8 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
                 Route.post(
                                 "/v1/sessions",
                                 request -> locks(request).open(node.self().name()))
-                        .does("Opens a session. It ends if it is not renewed in time, or if this agent dies.")
-                        .takes(TTL, DEADLINE)
+                        .does("Opens a session. It expires if it is not renewed in time.")
+                        .takes(TTL, LOCK_DELAY, DEADLINE)
                         .tells(SessionDocument.class)
                         .refuses(WRITING),
                 Route.put("/v1/sessions/{session}", request -> locks(request).renew())
@@ -152,8 +158,8 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
                         .refuses(WRITING)
                         .refuses(ProblemKind.NO_SESSION),
                 Route.delete("/v1/sessions/{session}", request -> locks(request).end())
-                        .does("Ends a session if it is open, and releases its locks.")
-                        .takes(DEADLINE)
+                        .does("Ends a session if it is open, and releases its locks after its lock delay, if any.")
+                        .takes(FORCE, DEADLINE)
                         .tells(204, "", null)
                         .refuses(WRITING));
     }
@@ -168,6 +174,7 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
                 Route.put("/v1/locks/{lock}", request -> locks(request).acquire())
                         .does("Takes a lock for a session. The body is a text that others read of the holder.")
                         .takes(SESSION, PERMITS, Parameter.WAIT, DEADLINE)
+                        .readsBytes()
                         .tells(PermitDocument.class)
                         .refuses(WRITING)
                         .refuses(ProblemKind.NO_SESSION, ProblemKind.HELD),

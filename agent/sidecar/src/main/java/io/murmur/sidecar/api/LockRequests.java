@@ -28,7 +28,8 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
 
     ApiResponse open(String owner) throws Refused {
         Duration ttl = LedgerCalls.time(request, LedgerRoutes.TTL, LedgerLimits.TTL_MIN, LedgerLimits.TTL_MAX);
-        long session = calls.ask(ledger -> ledger.openSession(ttl));
+        boolean lockDelay = Boolean.parseBoolean(request.choice(LedgerRoutes.LOCK_DELAY));
+        long session = calls.ask(ledger -> ledger.openSession(ttl, lockDelay));
         return ApiResponse.json(200, SessionDocument.of(new LedgerSession(session, owner, ttl)));
     }
 
@@ -39,7 +40,8 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
 
     ApiResponse end() throws Refused {
         long session = session(LedgerCalls.name(request));
-        calls.ask(ledger -> ledger.closeSession(session));
+        boolean force = Boolean.parseBoolean(request.choice(LedgerRoutes.FORCE));
+        calls.ask(ledger -> force ? ledger.closeSession(session) : ledger.revokeSession(session));
         return ApiResponse.nothing();
     }
 

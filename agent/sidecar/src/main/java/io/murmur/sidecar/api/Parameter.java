@@ -96,12 +96,19 @@ record Parameter(
 
     /** Any text. The code that reads it may know more. */
     enum Text implements Values {
-        ANY
+        ANY,
+        /** Any text, but the parameter must be sent. */
+        REQUIRED
     }
 
     /** Makes a parameter that may be any text, and has no default. */
     static Parameter query(String name, String words) {
         return query(name, words, Text.ANY, null);
+    }
+
+    /** Makes a parameter that is {@code true} or {@code false}, and false by default. */
+    static Parameter flag(String name, String words) {
+        return query(name, words, new Choice("true", "false"), "false");
     }
 
     private static Parameter query(String name, String words, Values values, @Nullable String standard) {

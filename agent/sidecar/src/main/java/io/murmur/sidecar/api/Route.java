@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param does what it does
  * @param parameters the parameters that are allowed; a request with any other is refused, because a misspelt one must not be
  *     ignored
- * @param reads the document in the request's JSON body; null if the body is something else or nothing
+ * @param reads the document in the request's JSON body, or {@code byte[]} for a raw body; null if the body is not read
  * @param told the answers
  * @param events the events of a watch
  * @param problems the reasons to refuse, besides those that every route has
@@ -93,6 +93,11 @@ record Route(
     /** This route with the document that its body is. */
     Route reads(Class<?> document) {
         return new Route(method, path, role, does, parameters, document, told, events, problems, handler);
+    }
+
+    /** Returns this route with a body that it takes as it is. */
+    Route readsBytes() {
+        return reads(byte[].class);
     }
 
     /** Returns this route with the document of its answer. */

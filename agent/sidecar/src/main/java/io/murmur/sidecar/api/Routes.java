@@ -147,6 +147,7 @@ final class Routes {
                         .refuses(KEY_SIZE, NOT_FOUND, PRECONDITION, ELSEWHERE, NOT_RUNNING),
                 Route.put("/v1/entries/{key}", keyed::put)
                         .does("Writes the body as the value of a key.")
+                        .readsBytes()
                         .takes(SCOPE, WRITERS, TTL, LIFETIME, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
                         .tells(EntryDocument.class)
                         .refuses(WRITING)

@@ -32,6 +32,7 @@ record TagRoutes(Services services, Entries entries) {
                         })
                         .does(
                                 "Gives this agent a tag, until it starts again or reads other ones. The body is its value.")
+                        .readsBytes()
                         .tells(TagsDocument.class)
                         .refuses(writing),
                 Route.delete("/v1/tags/{tag}", request -> {

@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /** Asks for a token of a file, which people change while the agent runs. */
 final class TokenDoor {
     private static final String SCHEME = "Bearer ";
+    private static final Problem UNKNOWN =
+            Problem.of(ProblemKind.TOKEN, "the agent does not know the one that was sent");
+    private static final Problem MISSING = Problem.of(
+            ProblemKind.TOKEN,
+            "send it as \"Authorization: Bearer TOKEN\"; the command line takes it from MURMUR_TOKEN or --token-file");
 
     private final String file;
     private final FollowedFiles<Tokens> tokens;
@@ -37,7 +42,7 @@ final class TokenDoor {
     /** Returns the owner of the token in these headers; a stranger if there is no valid one. */
     Caller caller(HttpHeaders headers) {
         String sent = headers.get(HttpHeaderNames.AUTHORIZATION);
-        return sent != null && sent.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
+        return sent != null && isBearer(sent)
                 ? tokens.now().caller(sent.substring(SCHEME.length()).strip())
                 : Caller.STRANGER;
     }
@@ -55,12 +60,20 @@ final class TokenDoor {
         return known != before;
     }
 
-    /** Refuses a request without a valid token. */
+    /** Refuses a request without a valid token, given its header {@code Authorization}. */
     static Problem refusal(@Nullable String sent) {
-        return Problem.of(
-                ProblemKind.TOKEN,
-                sent == null
-                        ? "send it as \"Authorization: Bearer TOKEN\"; the command line takes it from MURMUR_TOKEN or --token-file"
-                        : "the agent does not know the one that was sent");
+        return isBearer(sent) ? UNKNOWN : MISSING;
+    }
+
+    /** Returns the header {@code WWW-Authenticate} of a refusal (RFC 6750, section 3). */
+    static String challenge(Problem problem) {
+        if (problem.type().equals(ProblemKind.ROLE.type())) {
+            return "Bearer error=\"insufficient_scope\"";
+        }
+        return problem.equals(UNKNOWN) ? "Bearer error=\"invalid_token\"" : "Bearer";
+    }
+
+    private static boolean isBearer(@Nullable String sent) {
+        return sent != null && sent.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
     }
 }

@@ -10,13 +10,23 @@ import picocli.CommandLine.Option;
 
 @Command(name = "sessions", description = "List the open sessions.")
 final class LedgerSessionsCommand extends ApiCommand {
-    @Option(names = "--end", paramLabel = "SESSION", description = "End this one first, which releases its locks.")
+    @Option(
+            names = "--end",
+            paramLabel = "SESSION",
+            description =
+                    "End this session first. A lock of `murmur lock` passes on once its command has stopped or its ttl has run out.")
     private @Nullable String ended;
+
+    @Option(names = "--force", description = "With --end: release the locks at once, even if their holder still runs.")
+    private boolean force;
 
     @Override
     public Integer call() {
+        if (force && ended == null) {
+            throw new Failure(Failure.MISUSE, "--force needs --end");
+        }
         if (ended != null) {
-            client().delete("/v1/sessions/" + Client.escaped(ended), Map.of());
+            client().delete("/v1/sessions/" + Client.escaped(ended) + (force ? "?force=true" : ""), Map.of());
         }
         show(client().get("/v1/sessions"), SessionsDocument.class, LedgerSessionsCommand::print);
         return 0;

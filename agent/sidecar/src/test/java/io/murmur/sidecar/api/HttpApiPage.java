@@ -64,7 +64,7 @@ record HttpApiPage(List<Route> routes) {
                                         parameter.name(),
                                         parameter.header() ? " (header)" : "",
                                         parameter.words(),
-                                        parameter.values() == Parameter.Text.ANY ? "" : parameter.values(),
+                                        parameter.values() instanceof Parameter.Text ? "" : parameter.values(),
                                         parameter.standard() == null ? "" : "`" + parameter.standard() + "`")));
     }
 
@@ -95,7 +95,7 @@ record HttpApiPage(List<Route> routes) {
         Set<Class<?>> all = new TreeSet<>(Comparator.comparing(Schemas::name));
         all.add(Problem.class);
         for (Route route : routes) {
-            if (route.reads() != null) {
+            if (route.reads() != null && route.reads() != byte[].class) {
                 collect(route.reads(), all);
             }
             Stream.concat(

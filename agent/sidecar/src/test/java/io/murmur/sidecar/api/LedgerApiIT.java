@@ -176,6 +176,28 @@ public class LedgerApiIT {
     }
 
     @Test
+    void aRevokedSessionWithALockDelayKeepsItsLockUntilItIsClosed() throws Exception {
+        SessionDocument opened = read(post("/v1/sessions?ttl=5m&lockDelay=true", ""), SessionDocument.class);
+        String path = "/v1/sessions/" + opened.session();
+        PermitDocument permit =
+                read(api.put("/v1/locks/delayed?session=" + opened.session(), ""), PermitDocument.class);
+        assertEquals(opened.owner(), permit.owner());
+        assertEquals(opened, read(api.put(path, ""), SessionDocument.class));
+
+        assertEquals(204, api.delete(path).statusCode());
+        assertProblem(404, api.put(path, ""));
+        assertEquals(
+                List.of(permit),
+                read(api.get("/v1/locks/delayed"), LockDocument.class).holders());
+
+        assertEquals(204, api.delete(path + "?force=true").statusCode());
+        assertEquals(
+                List.of(),
+                read(api.get("/v1/locks/delayed"), LockDocument.class).holders());
+        assertEquals(204, api.delete(path).statusCode());
+    }
+
+    @Test
     void manyRootsTakeFewGossipedEntries() throws Exception {
         for (int i = 0; i < 12; i++) {
             api.put("/v1/ledger/proved" + i, "value");

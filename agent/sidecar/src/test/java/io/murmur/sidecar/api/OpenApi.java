@@ -27,10 +27,11 @@ final class OpenApi {
     private static final String TOKEN = "token";
     private static final String TOKENS = """
             Needed where the agent has `api.tokens`. An operation names the least role of the token: `read`, `write` or `admin`.""";
+    private static final Map<String, Object> BINARY =
+            Map.of("schema", Ordered.map("type", "string", "format", "binary"));
     private static final String PROBLEM = "#/components/responses/Problem";
 
     private final Schemas schemas = new Schemas();
-    private final Map<String, Object> parameters = new TreeMap<>();
     private final Map<String, Object> paths = Ordered.map();
 
     private OpenApi(List<Route> routes) {
@@ -92,8 +93,6 @@ final class OpenApi {
                 paths,
                 "components",
                 Ordered.map(
-                        "parameters",
-                        parameters,
                         "responses",
                         Map.of("Problem", problem),
                         "schemas",
@@ -108,28 +107,27 @@ final class OpenApi {
         if (route.path().contains("{")) {
             String name = route.path()
                     .substring(route.prefix().length() + 1, route.path().indexOf('}'));
-            parameters.putIfAbsent(name, partOfThePath(name));
-            taken.add(Map.of("$ref", "#/components/parameters/" + name));
+            taken.add(partOfThePath(route, name));
         }
-        for (Parameter parameter : route.parameters()) {
-            parameters.putIfAbsent(parameter.name(), described(parameter));
-            taken.add(Map.of("$ref", "#/components/parameters/" + parameter.name()));
-        }
+        // Parameters of one name mean different things on different routes, so none is shared.
+        route.parameters().forEach(parameter -> taken.add(described(parameter)));
         if (!taken.isEmpty()) {
             operation.put("parameters", taken);
         }
-        if (route.method().startsWith("P")) {
-            Class<?> document = route.reads();
-            Map<String, Object> content = document == null
-                    ? Map.of("application/octet-stream", Map.of())
-                    : Map.of("application/json", Map.of("schema", schemas.reference(document)));
+        Class<?> body = route.reads();
+        if (body != null) {
+            Map<String, Object> content = body == byte[].class
+                    ? Map.of("application/octet-stream", BINARY)
+                    : Map.of("application/json", Map.of("schema", schemas.reference(body)));
             operation.put("requestBody", Ordered.map("required", true, "content", content));
         }
         operation.put(
                 "security",
                 route.role() == AccessRole.ANYBODY
                         ? List.of()
-                        : List.of(Map.of(TOKEN, List.of(route.role().word()))));
+                        : List.of(
+                                Map.of(TOKEN, List.of(route.role().word())),
+                                Map.of())); // the second: an agent without tokens
         operation.put("responses", answers(route));
         return operation;
     }
@@ -146,7 +144,7 @@ final class OpenApi {
         return id.toString();
     }
 
-    private static Map<String, Object> partOfThePath(String name) {
+    private static Map<String, Object> partOfThePath(Route route, String name) {
         return Ordered.map(
                 "name",
                 name,
@@ -155,17 +153,31 @@ final class OpenApi {
                 "required",
                 true,
                 "description",
-                switch (name) {
-                    case "key" -> "The key. A `/` in it may be written as it is, or as `%2F`.";
-                    case "question" -> "The id of the question, or as much of its beginning as no other question has.";
-                    case "service" -> "The name of the service.";
-                    case "session" -> "The id of the session.";
-                    case "lock" -> "The name of the lock.";
-                    case "tag" -> "The name of the tag.";
-                    default -> "The id of the member, as `GET /v1/members` shows it.";
-                },
+                pathDescription(route),
                 "schema",
                 Map.of("type", "string"));
+    }
+
+    private static String pathDescription(Route route) {
+        String path = route.path().substring("/v1/".length(), route.path().indexOf('}') + 1);
+        return switch (path) {
+            case "events/{name}" -> "The name of the event.";
+            case "queries/{name}" -> "The name of the query.";
+            case "members/{id}" -> "The id of the member, as `GET /v1/members` shows it.";
+            case "keys/{id}" -> "The id of the swarm's key, as `GET /v1/keys` shows it.";
+            default ->
+                switch (path.substring(path.indexOf('{'))) {
+                    case "{key}" -> "The key. A `/` in it may be written as it is, or as `%2F`.";
+                    case "{question}" ->
+                        "The id of the question, or as much of its beginning as no other question has.";
+                    case "{service}" -> "The name of the service.";
+                    case "{session}" -> "The id of the session.";
+                    case "{lock}" -> "The name of the lock.";
+                    case "{tag}" -> "The name of the tag.";
+                    case "{voter}" -> "The name or id of the voter.";
+                    default -> throw new AssertionError("describe the parameter of " + route.path() + " here");
+                };
+        };
     }
 
     private static Map<String, Object> described(Parameter parameter) {
@@ -183,6 +195,8 @@ final class OpenApi {
                 parameter.name(),
                 "in",
                 parameter.header() ? "header" : "query",
+                "required",
+                parameter.values() == Parameter.Text.REQUIRED,
                 "description",
                 parameter.words(),
                 "schema",
@@ -225,7 +239,7 @@ final class OpenApi {
             return Map.of("schema", told.list() ? Ordered.map("type", "array", "items", one) : one);
         }
         return route.events().isEmpty()
-                ? Map.of()
+                ? BINARY
                 : Ordered.map(
                         "schema",
                         Map.of("type", "string"),

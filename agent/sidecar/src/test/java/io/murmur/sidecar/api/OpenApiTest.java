@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,43 @@ class OpenApiTest {
                 faults.add("two operations are called " + id);
             }
         }
+        document.get("paths")
+                .forEachEntry((path, operations) ->
+                        operations.forEachEntry((method, operation) -> generatorFaults(path, operation)
+                                .forEach(fault -> faults.add(method + " " + path + ": " + fault))));
+        return faults;
+    }
+
+    /** What the schemas allow, but makes client generators skip an operation or get it wrong. */
+    private static List<String> generatorFaults(String path, JsonNode operation) {
+        List<String> faults = new ArrayList<>();
+        List<String> declared = operation
+                .path("parameters")
+                .valueStream()
+                .filter(parameter -> parameter.path("in").asText().equals("path"))
+                .map(parameter -> "{" + parameter.path("name").asText() + "}")
+                .toList();
+        if (!declared.equals(Stream.of(path.split("/", -1))
+                .filter(part -> part.startsWith("{"))
+                .toList())) {
+            faults.add("has the path parameters " + declared);
+        }
+        List<String> names = operation.path("parameters").findValuesAsText("name");
+        if (Set.copyOf(names).size() < names.size()) {
+            faults.add("has two parameters of one name");
+        }
+        if (operation.findValues("content").stream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(body -> !body.has("schema"))) {
+            faults.add("has a body without a schema");
+        }
+        if (operation.path("summary").asText().matches(".*[Tt]he body.*") && !operation.has("requestBody")) {
+            faults.add("mentions a body, but declares none");
+        }
+        JsonNode security = operation.path("security");
+        if (!security.isEmpty() && security.valueStream().noneMatch(JsonNode::isEmpty)) {
+            faults.add("always requires a token");
+        }
         return faults;
     }
 
@@ -71,6 +109,10 @@ class OpenApiTest {
         "type: string, type: text",
         "schemas/Entries\", schemas/Nothing\"",
         "operationId: getCountByKey, operationId: getCount",
+        "name: lock\\b, name: lok",
+        "'requestBody(?=:\\s+required: true\\s+content:\\s+application/octet)', x-body",
+        "'octet-stream:\\s+schema:', 'octet-stream:\n              x-schema:'",
+        "- \\{}, '- {token: []}'",
     })
     void faultsAreFound(String right, String wrong) throws IOException {
         String page = page();

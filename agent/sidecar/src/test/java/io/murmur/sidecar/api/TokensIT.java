@@ -89,7 +89,11 @@ class TokensIT {
         Problem problem = assertProblem(403, ask(reader, "PUT", "/v1/entries/a"));
         assertEquals("urn:murmur:problem:role", problem.type());
         assertEquals("it needs the role write, and rita has read", problem.detail());
-        assertProblem(403, ask(reader, "DELETE", "/v1/entries/a"));
+        HttpResponse<String> refused = ask(reader, "DELETE", "/v1/entries/a");
+        assertProblem(403, refused);
+        assertEquals(
+                List.of("Bearer error=\"insufficient_scope\""),
+                refused.headers().allValues("WWW-Authenticate"));
         assertProblem(403, ask(writer, "DELETE", "/v1/members/0"));
         assertProblem(403, ask(writer, "POST", "/v1/epoch"));
         assertEquals(404, code(reader, "GET", "/v1/nothing"));
@@ -106,7 +110,7 @@ class TokensIT {
                 assertEquals(
                         "urn:murmur:problem:token", assertProblem(401, answer).type());
                 assertEquals(
-                        "Bearer",
+                        token.isEmpty() ? "Bearer" : "Bearer error=\"invalid_token\"",
                         answer.headers().firstValue("WWW-Authenticate").orElse(""));
             }
             assertProblem(401, ask(token, "PUT", "/v1/entries/a"));
