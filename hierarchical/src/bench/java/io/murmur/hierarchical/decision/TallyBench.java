@@ -45,7 +45,8 @@ public class TallyBench {
             .mapToObj(voter -> new Ballot(0, voter, Hash.ZERO, 1 + voter % CHOICES, Bytes.NONE))
             .toArray(Ballot[]::new);
     private final OpenQuestion question = new OpenQuestion(
-            new AskedQuestion(Hash.ZERO, Bytes.NONE, new Question("roll out v2", Question.YES_OR_NO, 0), 0), 0);
+            new AskedQuestion(Hash.ZERO, Bytes.NONE, new Question("roll out v2", Question.YES_OR_NO, 0), 0),
+            new QuestionOrigin(0, 0, 0));
 
     public TallyBench() {
         Arrays.stream(ballots).forEach(question::add);
@@ -71,7 +72,7 @@ public class TallyBench {
     @Benchmark
     @BenchmarkMode(Mode.AverageTime)
     public Block resultOfFifty() {
-        OpenQuestion asked = new OpenQuestion(question.asked(), 0);
+        OpenQuestion asked = new OpenQuestion(question.asked(), question.origin());
         for (int voter = 0; voter < FIFTY.size(); voter++) {
             asked.add(ballots[voter]);
         }

@@ -102,6 +102,11 @@ public final class Agreement {
         settle();
     }
 
+    /** Sends again what this voter signed in the present round. */
+    public void resend() {
+        state.signed().forEach(host::send);
+    }
+
     /** Tries again to keep what this voter signed. */
     public void retry() {
         isRetryScheduled = false;

@@ -97,13 +97,12 @@ final class BallotBox {
         if (!question.hasChoice(choice)) {
             return VoteOutcome.NO_SUCH_CHOICE;
         }
-        int before = answers.choice(id);
+        Ballot counted = question.ballot(self);
+        int before = counted == null ? answers.choice(id) : counted.choice();
         if (before > 0 && before != choice) {
             return VoteOutcome.ANSWERED;
         }
-        return question.ballot(self) != null || isCast(List.of(signed(id, choice)))
-                ? VoteOutcome.CAST
-                : VoteOutcome.NOT_SAVED;
+        return counted != null || isCast(List.of(signed(id, choice))) ? VoteOutcome.CAST : VoteOutcome.NOT_SAVED;
     }
 
     private Ballot signed(Hash question, int choice) {
@@ -143,6 +142,10 @@ final class BallotBox {
             return false;
         }
         taken++;
+        if (ballot.voter() == self && answers.choice(ballot.question()) == 0) {
+            // signed before this agent was restored from a backup; it must repeat the answer in later epochs
+            boolean _ = answers.keep(List.of(ballot));
+        }
         Ballot before = question.add(ballot);
         if (before != null) {
             accusing.accept(new Content.OfBallot(before), new Content.OfBallot(ballot));

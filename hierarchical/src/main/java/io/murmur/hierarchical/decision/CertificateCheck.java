@@ -33,7 +33,9 @@ public final class CertificateCheck {
         /** A voter did not sign this block. */
         FORGED_SIGNATURE,
         /** The block has no result of this question. */
-        OTHER_QUESTION
+        OTHER_QUESTION,
+        /** Too few of the voters that signed still have a vote. */
+        FORMER_VOTERS
     }
 
     /** What came of a check. */
@@ -75,6 +77,22 @@ public final class CertificateCheck {
                 .findFirst()
                 .map(result -> answers(decision, question, result))
                 .orElse(new Finding.Refused(Refusal.OTHER_QUESTION));
+    }
+
+    /**
+     * Returns whether a decision that {@link #check} accepted can be trusted although former voters keep their keys. Its signers
+     * must have more than a third of the present weight, so that one is honest, unless the authority named them later.
+     */
+    public static boolean isByPresentVoters(DecisionRecord decision, Epoch present) {
+        Epoch deciding = decision.trail().end();
+        VoterSet voters = present.voterSet();
+        long weight = decision.certificate().precommits().stream()
+                .mapToInt(vote ->
+                        present.voter(deciding.voters().get(vote.voter()).key()))
+                .filter(voter -> voter >= 0)
+                .mapToLong(voters::weight)
+                .sum();
+        return deciding.naming() > present.naming() || voters.hasHonest(weight);
     }
 
     /** Returns why a trail does not lead from an epoch of the authority to its end; null if it does. */

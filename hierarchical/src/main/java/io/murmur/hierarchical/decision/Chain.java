@@ -1,67 +1,69 @@
 package io.murmur.hierarchical.decision;
 
 import io.murmur.hierarchical.agreement.Block;
-import io.murmur.hierarchical.agreement.QuestionResult;
 import io.murmur.hierarchical.agreement.VoterSet;
-import io.murmur.hierarchical.wire.RecordReader;
-import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.LongStream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has been decided: where the next block goes, and which questions are closed. The agent keeps the last certificates,
- * and remembers closed questions for as long as their entries may still be around.
+ * What has been decided: where the next block goes, which questions are closed, and which blocks this agent lacks.
+ *
+ * <p>The present voters' certificate is enough for a block, even if earlier blocks are missing. Former voters may still have
+ * their keys, so a block of an ended epoch counts only if the block after it names its hash. An agent that took such blocks
+ * before it learnt that their epoch had ended rolls them back.
  */
 final class Chain {
-    /** The certificates that are kept. */
-    static final int CERTIFICATES_MAX = 256;
 
-    /** The closed questions that are remembered. */
-    static final int CLOSED_MAX = 20_000;
-
-    private static final String CERTIFICATE = "certificate/";
-    private static final String CLOSED = "closed/";
-    private static final String QUESTION = "question/";
-    private static final String GAP = "gap";
-
-    /** Stands among the gaps for certificates that this agent will never see. */
-    private static final long LOST = -1;
-
-    private final TreeMap<Long, Certificate> certificates = new TreeMap<>();
-    private final Map<Hash, Long> closed = new LinkedHashMap<>();
-
-    /** The questions that the certificates are about. */
-    private final Map<Hash, AskedQuestion> questions = new HashMap<>();
-
-    /** The first height without a certificate. */
-    private long height;
-
-    /** Heights before that whose certificates are not here. */
-    private final TreeSet<Long> gaps = new TreeSet<>();
-
-    /** While there are gaps: the time of the last block behind them. */
-    private long gapMillis;
+    private final DecisionSettings settings;
+    private final Hasher hasher;
+    private final Epoch first;
+    private final StoredResults results;
+    private final ClosedQuestions closed;
+    private final NavigableMap<Long, Certificate> certificates;
 
     private Epoch epoch;
     private VoterSet voters;
+    private Set<Long> voterIds;
+    /** The first height without a certificate. */
+    private long height;
+
     private Hash previous = Hash.ZERO;
     private long millis;
+    private ChainPosition complete = ChainPosition.START;
+    private long version;
 
-    Chain(Epoch epoch) {
-        this.epoch = epoch;
-        this.voters = epoch.voterSet();
+    /**
+     * The effect of a certificate.
+     *
+     * @param changes what to store on disk
+     * @param isRollback whether it replaced blocks of former voters
+     */
+    record Update(Map<String, Bytes> changes, boolean isRollback) {}
+
+    /** @param first the first epoch of the authority */
+    Chain(Epoch first, DecisionSettings settings, Hasher hasher) {
+        this.settings = settings;
+        this.hasher = hasher;
+        this.first = first;
+        this.epoch = first;
+        this.voters = first.voterSet();
+        this.voterIds = ids(first, hasher);
+        this.closed = new ClosedQuestions(settings.closedMax());
+        this.results = new StoredResults(settings.blocksKept(), this::isVoter);
+        this.certificates = results.certificates();
     }
+
+    // --- voters ----------------------------------------------------------------------------------------------------
 
     Epoch epoch() {
         return epoch;
@@ -71,43 +73,51 @@ final class Chain {
         return voters;
     }
 
+    /** Returns the ids of the agents that have a vote. */
+    Set<Long> voterIds() {
+        return voterIds;
+    }
+
+    boolean isVoter(long agent) {
+        return voterIds.contains(agent);
+    }
+
     /** Goes on with the voters of another epoch. */
     void begin(Epoch next) {
         epoch = next;
         voters = next.voterSet();
+        voterIds = ids(next, hasher);
+        version++;
     }
 
-    /**
-     * Returns the last blocks of this epoch, at most so many, the latest first; null if one of them is not here. Agents that have
-     * them all return the same.
-     */
-    @Nullable
-    List<Block> blocks(int most) {
-        List<Block> blocks = new ArrayList<>();
-        for (long at = height - 1; at >= 0 && blocks.size() < most; at--) {
-            Certificate certificate = certificates.get(at);
-            if (certificate == null) {
-                return null;
-            }
-            if (certificate.block().epoch() != epoch.number()) {
-                break;
-            }
-            blocks.add(certificate.block());
-        }
-        return blocks;
+    private static Set<Long> ids(Epoch epoch, Hasher hasher) {
+        return epoch.voters().stream()
+                .filter(voter -> voter.weight() > 0)
+                .map(voter -> VoterDirectory.identity(voter.key(), hasher).prefix())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Returns the hash of the epoch that the last block names, if this one is over; else {@link Hash#ZERO}. */
     Hash successor() {
-        Certificate last = certificates.get(height - 1);
-        return last == null || last.block().epoch() != epoch.number()
-                ? Hash.ZERO
-                : last.block().nextEpoch();
+        Block last = block(height - 1);
+        return last == null || last.epoch() != epoch.number() ? Hash.ZERO : last.nextEpoch();
+    }
+
+    // --- blocks ----------------------------------------------------------------------------------------------------
+
+    /** Returns a number that changes with each block and each epoch. */
+    long version() {
+        return version;
     }
 
     /** Returns the height of the next block. */
     long height() {
         return height;
+    }
+
+    /** Returns the lowest height whose certificate is still in the state. */
+    long recent() {
+        return Math.max(0, height - settings.blocksKept());
     }
 
     /** Returns the hash of the last block. */
@@ -120,63 +130,47 @@ final class Chain {
         return millis;
     }
 
-    /** Returns whether the certificate of a height would be news. Those that are no longer kept are not. */
-    boolean lacks(long at) {
-        return at >= height || gaps.contains(at);
-    }
-
-    boolean isClosed(Hash question) {
-        return closed.containsKey(question);
-    }
-
-    /** Returns the height of the block that closed a question, or one before it. */
-    long closedAt(Hash question) {
-        return closed.getOrDefault(question, 0L);
-    }
-
-    /** Returns whether a question of this time may have been decided in a block that is not here. */
-    boolean isUnsureOf(long askedMillis) {
-        return askedMillis <= gapMillis;
-    }
-
     /** Returns the certificate of a height; null if it is unknown or no longer kept. */
     @Nullable
     Certificate certificate(long at) {
         return certificates.get(at);
     }
 
+    /** Returns the block of a height; null if it is unknown or no longer kept. */
+    @Nullable
+    Block block(long at) {
+        Certificate certificate = certificates.get(at);
+        return certificate == null ? null : certificate.block();
+    }
+
     /** Returns the certificates that are kept, by height. */
-    Map<Long, Certificate> certificates() {
+    NavigableMap<Long, Certificate> certificates() {
         return certificates;
     }
 
-    /** Returns the questions that the certificates are about, as far as they are known. */
-    Map<Hash, AskedQuestion> questions() {
-        return questions;
-    }
-
-    /** Takes the text of a closed question. Returns what to keep of it on disk. */
-    Map<String, Bytes> add(AskedQuestion question) {
-        boolean isOfUse = certificates.values().stream()
-                .flatMap(certificate -> certificate.block().results().stream())
-                .anyMatch(result -> result.question().equals(question.id()));
-        return isOfUse && questions.putIfAbsent(question.id(), question) == null
-                ? Collections.singletonMap(QUESTION + question.id().hex(), question.encode())
-                : Collections.emptyMap();
-    }
-
-    private void drop(Certificate certificate, Map<String, Bytes> changes) {
-        changes.put(CERTIFICATE + certificate.block().height(), Bytes.NONE);
-        for (QuestionResult result : certificate.block().results()) {
-            questions.remove(result.question());
-            changes.put(QUESTION + result.question().hex(), Bytes.NONE);
+    /**
+     * Returns the last blocks of this epoch, at most so many, the latest first; null if one of them is not here. Agents that have
+     * them all return the same.
+     */
+    @Nullable
+    List<Block> blocks(int most) {
+        List<Block> blocks = new ArrayList<>();
+        for (long at = height - 1; at >= recent() && blocks.size() < most; at--) {
+            Block block = block(at);
+            if (block == null) {
+                return null;
+            }
+            if (block.epoch() != epoch.number()) {
+                break;
+            }
+            blocks.add(block);
         }
+        return blocks;
     }
 
-    /** Returns whether a block follows from the blocks before it. */
+    /** Returns whether a proposed block follows from the blocks before it. */
     boolean isNext(Block block) {
-        return successor().isZero()
-                && block.epoch() == epoch.number()
+        return isOfPresentVoters(block)
                 && block.height() == height
                 && block.previous().equals(previous)
                 && block.millis() >= millis
@@ -185,76 +179,176 @@ final class Chain {
                 && block.addsUp(voters);
     }
 
-    /**
-     * Takes a certificate that was checked. One of a later height makes the agent go on there: the quorum knew the blocks
-     * between.
-     *
-     * @return what to keep of it on disk
-     */
-    Map<String, Bytes> add(Certificate certificate) {
-        Map<String, Bytes> changes = new HashMap<>();
+    private boolean isOfPresentVoters(Block block) {
+        return block.epoch() == epoch.number() && successor().isZero();
+    }
+
+    /** Returns whether the block of this height is missing, although later ones are here. */
+    boolean isGap(long at) {
+        return at >= recent() && at < height && !certificates.containsKey(at);
+    }
+
+    /** Returns whether a decided block would be added, given a genuine certificate. */
+    boolean accepts(Block block) {
+        if (isOfPresentVoters(block)) {
+            return isGap(block.height()) || becomesLast(block);
+        }
+        Block next = block(block.height() + 1);
+        return isGap(block.height()) && next != null && next.previous().equals(block.hash());
+    }
+
+    /** A block that ends an epoch, or one of a later epoch, proves that the epoch has no higher blocks. */
+    private boolean becomesLast(Block block) {
+        Block last = block(height - 1);
+        return isOfPresentVoters(block)
+                && (last == null
+                        || block.height() >= height
+                        || last.epoch() < block.epoch()
+                        || !block.nextEpoch().isZero());
+    }
+
+    /** Adds a genuine certificate whose block this chain {@link #accepts}. */
+    Update add(Certificate certificate) {
+        Map<String, Bytes> changes = new TreeMap<>();
         Block block = certificate.block();
-        certificates.put(block.height(), certificate);
-        changes.put(CERTIFICATE + block.height(), certificate.encode());
-        for (QuestionResult result : block.results()) {
-            closed.put(result.question(), block.height());
-            changes.put(CLOSED + result.question().hex(), Bytes.of(new byte[1]));
+        boolean isLast = becomesLast(block);
+        boolean isRollback = isLast && rollBack(block.height(), Long.MAX_VALUE, changes);
+        Block before = block(block.height() - 1);
+        if (before != null && !before.hash().equals(block.previous())) {
+            isRollback |= rollBack(before.height(), before.height(), changes);
         }
-        gaps.remove(block.height());
-        if (gaps.isEmpty() && gapMillis > 0) {
-            gapMillis = 0;
-            changes.put(GAP, Bytes.NONE);
+        results.add(certificate, changes);
+        if (isLast) {
+            advance(block, changes);
         }
-        if (block.height() >= height) {
-            if (block.height() > height) {
-                if (block.height() - height > CERTIFICATES_MAX) {
-                    gaps.add(LOST);
-                }
-                LongStream.range(Math.max(height, block.height() - CERTIFICATES_MAX), block.height())
-                        .forEach(gaps::add);
-                gapMillis = block.millis();
-                changes.put(GAP, new RecordWriter().u64(gapMillis).toBytes());
+        closed.add(block, changes);
+        complete = findComplete();
+        version++;
+        return new Update(changes, isRollback);
+    }
+
+    /** Removes the blocks from one height to another, both included. Returns whether there were any. */
+    private boolean rollBack(long from, long to, Map<String, Bytes> changes) {
+        if (from >= height) {
+            return false;
+        }
+        List.copyOf(certificates.subMap(from, true, to, true).values())
+                .forEach(certificate -> results.remove(certificate.block(), changes));
+        closed.remove(from, to, changes);
+        certificates.values().forEach(rest -> closed.add(rest.block(), changes)); // both may have closed a question
+        return true;
+    }
+
+    /** Makes a block the last one. A gap that is no longer recent will never be filled. */
+    private void advance(Block block, Map<String, Bytes> changes) {
+        long recentBefore = recent();
+        height = block.height() + 1;
+        previous = block.hash();
+        millis = block.millis();
+        if (closed.horizon().height() > block.height()) {
+            closed.setHorizon(position(block.height()), changes);
+        }
+        for (long at = recent() - 1; at >= recentBefore; at--) {
+            if (!certificates.containsKey(at)) {
+                closed.raiseHorizon(position(at + 1), changes);
+                break;
             }
-            height = block.height() + 1;
-            previous = block.hash();
-            millis = block.millis();
         }
-        while (certificates.size() > CERTIFICATES_MAX) {
-            drop(certificates.pollFirstEntry().getValue(), changes);
+    }
+
+    private ChainPosition findComplete() {
+        for (long at = height - 1; at >= Math.max(recent(), closed.horizon().height()); at--) {
+            if (isGap(at)) {
+                return position(at + 1);
+            }
         }
-        while (closed.size() > CLOSED_MAX) {
-            Hash oldest = closed.keySet().iterator().next();
-            closed.remove(oldest);
-            changes.put(CLOSED + oldest.hex(), Bytes.NONE);
-        }
+        return closed.horizon();
+    }
+
+    /** Returns the position before the block of a height. */
+    ChainPosition position(long at) {
+        Map.Entry<Long, Certificate> next = certificates.ceilingEntry(at);
+        return new ChainPosition(
+                at, next == null ? millis : next.getValue().block().millis());
+    }
+
+    /** Removes old results. Returns what to store on disk. */
+    Map<String, Bytes> trim() {
+        Map<String, Bytes> changes = new TreeMap<>();
+        results.trim(recent(), changes);
         return changes;
     }
 
-    /** Goes on where the agent was before a restart. */
-    void recall(Map<String, Bytes> kept, Hasher hasher) {
-        TreeMap<Long, Certificate> before = new TreeMap<>();
-        kept.forEach((name, bytes) -> {
-            Certificate certificate = name.startsWith(CERTIFICATE) ? Certificate.read(bytes, hasher) : null;
-            if (certificate != null) {
-                before.put(certificate.block().height(), certificate);
-            } else if (name.startsWith(CLOSED)) {
-                closed.put(Hash.parse(name.substring(CLOSED.length())), 0L);
-            }
-        });
-        if (!before.isEmpty()) {
-            height = before.firstKey();
-            before.values().forEach(this::add);
+    // --- questions -------------------------------------------------------------------------------------------------
+
+    boolean isClosed(Hash question) {
+        return closed.contains(question);
+    }
+
+    /** Returns the height of the block that closed a question. */
+    long closedAt(Hash question) {
+        return closed.height(question);
+    }
+
+    /** Returns the position before which this agent will never know all results. */
+    ChainPosition horizon() {
+        return closed.horizon();
+    }
+
+    /** Returns the position from which this agent knows all results now. */
+    ChainPosition complete() {
+        return complete;
+    }
+
+    /** Returns the origin of a question that this agent asks now. */
+    QuestionOrigin origin(long nowMillis) {
+        return new QuestionOrigin(nowMillis, height, (height == 0 ? first.hash() : previous).prefix());
+    }
+
+    /**
+     * Returns whether a question was asked after a position, so that no earlier block holds its result. A question for an earlier
+     * authority is older than every position.
+     */
+    boolean isAfter(QuestionOrigin origin, ChainPosition position) {
+        if (origin.height() >= position.height() && isAnchored(origin)) {
+            return true;
         }
-        Bytes gap = kept.get(GAP);
-        if (gap != null) {
-            gaps.add(LOST);
-            gapMillis = new RecordReader(gap).u64();
+        return origin.millis() >= first.millis()
+                && (position.height() == 0 || origin.millis() > position.millis() + settings.clockMillis());
+    }
+
+    private boolean isAnchored(QuestionOrigin origin) {
+        Block before = block(origin.height() - 1);
+        return origin.height() == 0
+                ? origin.anchor() == first.hash().prefix()
+                : before != null && origin.anchor() == before.hash().prefix();
+    }
+
+    /** Returns the questions that the certificates are about, as far as they are known. */
+    Map<Hash, AskedQuestion> questions() {
+        return results.questions();
+    }
+
+    /** Takes the text of a closed question. Returns what to store on disk. */
+    Map<String, Bytes> add(AskedQuestion question) {
+        Map<String, Bytes> changes = new TreeMap<>();
+        results.add(question, changes);
+        return changes;
+    }
+
+    /** Loads what was stored before a restart. Returns what to store on disk. */
+    Map<String, Bytes> recall(Map<String, Bytes> kept) {
+        Map<String, Bytes> changes = new TreeMap<>();
+        results.recall(kept, hasher);
+        List<Block> stored =
+                certificates.values().stream().map(Certificate::block).toList();
+        if (!stored.isEmpty()) {
+            height = stored.getLast().height() + 1;
+            previous = stored.getLast().hash();
+            millis = stored.getLast().millis();
+            closed.recall(kept, stored, changes);
+            complete = findComplete();
         }
-        kept.forEach((name, bytes) -> {
-            AskedQuestion question = name.startsWith(QUESTION) ? AskedQuestion.read(bytes, hasher) : null;
-            if (question != null) {
-                add(question);
-            }
-        });
+        return changes;
     }
 }

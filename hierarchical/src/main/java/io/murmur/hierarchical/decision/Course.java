@@ -5,13 +5,17 @@ import io.murmur.hierarchical.agreement.QuestionResult;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** An agent's way from block to block, and from one epoch to the next. In some epochs it is a voter. */
 final class Course {
+
+    /** The last blocks whose certificates a restarted voter publishes if nobody has. */
+    private static final int REPUBLISHED_MAX = 32;
+
     private final AgentContext local;
     private final DecisionSettings settings;
     private final OwnSignature own;
@@ -110,8 +114,10 @@ final class Course {
         answers.recall(kept);
         Founding current = epochs.current();
         if (current != null) {
-            Chain before = openChain(current.epoch());
-            before.recall(kept, hasher());
+            Chain before =
+                    openChain(epochs.begun().firstEntry().getValue().founding().epoch());
+            before.begin(current.epoch());
+            store.keepSoon(before.recall(kept));
             begin(current);
             tellAgain(before);
             if (!before.successor().isZero()) {
@@ -123,23 +129,32 @@ final class Course {
     }
 
     private Chain openChain(Epoch first) {
-        Chain opened = new Chain(first);
+        Chain opened = new Chain(first, settings, hasher());
         chain = opened;
         successors = new Successors(opened, epochs, accusations, passports, hasher());
         return opened;
     }
 
-    /** Tells the last block and its epoch, unless others do: all that knew them may have stopped before they were told. */
+    /** Tells the last blocks and their epoch, unless others do: all that knew them may have stopped before they were told. */
     private void tellAgain(Chain before) {
-        Certificate newest = before.certificate(before.height() - 1);
-        Founding of = newest == null ? null : epochs.of(newest.block().epoch());
-        int voter = of == null ? -1 : of.epoch().voter(own.publicKey());
-        if (newest != null && voter >= 0) {
-            notices.certificate(newest, 1 + voter);
+        long from = Math.max(before.recent(), before.height() - REPUBLISHED_MAX);
+        for (Certificate certificate : before.certificates().tailMap(from).values()) {
+            Founding of = epochs.of(certificate.block().epoch());
+            int voter = of == null ? -1 : of.epoch().voter(own.publicKey());
+            if (voter >= 0) {
+                notices.certificate(certificate, 1 + voter);
+            }
         }
         Founding current = epochs.current();
         if (voting != null && current != null) {
             notices.epoch(current, 1 + voting.self());
+        }
+    }
+
+    /** Takes the news that an entry of an agent tells nothing of use. */
+    void lost(String name) {
+        if (voting != null) {
+            notices.lost(name, 1 + voting.self());
         }
     }
 
@@ -216,25 +231,56 @@ final class Course {
         }
         version++;
         Founding next = next(certificate.block());
-        Map<String, Bytes> changes = new TreeMap<>(now.add(certificate));
+        Chain.Update update = now.add(certificate);
+        Map<String, Bytes> changes = update.changes();
+        closeQuestions(certificate, now, changes);
+        changes.putAll(now.trim());
+        store.keepSoon(changes);
+        old.delete(now.recent());
+        boolean isLast = certificate.block().height() == now.height() - 1;
+        if (update.isRollback()) {
+            rolledBack(isLast);
+        }
+        if (voting != null) {
+            voting.closed();
+        }
+        if (isLast && !now.successor().isZero()) {
+            succeed(next);
+        } else if (update.isRollback()) {
+            onProgress.run();
+        }
+    }
+
+    private void closeQuestions(Certificate certificate, Chain now, Map<String, Bytes> changes) {
         for (QuestionResult result : certificate.block().results()) {
             OpenQuestion open = questions.get(result.question());
             if (open != null) {
                 changes.putAll(now.add(open.asked()));
                 old.closed(open.asked(), certificate.block().height());
-                questions.remove(result.question());
+                questions.remove(open);
             }
-            changes.putAll(OwnBallots.without(result.question()));
+            changes.putAll(answers.forget(result.question()));
             local.observe(new DecisionEvent.Decided(result, certificate.block().height(), certificate.round()));
         }
-        store.keepSoon(changes);
-        old.delete(now.height());
-        if (voting != null) {
-            voting.closed(certificate);
+        changes.putAll(answers.trim(question -> questions.get(question) != null));
+    }
+
+    /** Takes the text of a question that was closed before its entry arrived. */
+    void closedEarlier(AskedQuestion asked) {
+        if (chain != null) {
+            store.keepSoon(chain.add(asked));
+            old.closed(asked, chain.closedAt(asked.id()));
+            changed();
         }
-        boolean isLast = certificate.block().height() == now.height() - 1;
-        if (isLast && !now.successor().isZero()) {
-            succeed(next);
+    }
+
+    /** Discards what followed from blocks that were rolled back. The questions are then read from the state again. */
+    private void rolledBack(boolean isLast) {
+        questions.held().forEach(questions::remove);
+        old.clear();
+        if (isLast && voting != null) {
+            store.keepSoon(Collections.singletonMap(OpenBlock.STATE, Bytes.NONE));
+            voting.discardBlocks();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.decision;
 
+import io.murmur.hierarchical.agreement.Block;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
@@ -10,11 +11,14 @@ final class DecisionNames {
     /** An epoch; the rest of the name is its number, and the beginning of its hash: the authority may name others before it begins. */
     static final String EPOCH = "murmur/epoch/";
 
-    /** A question; the rest of the name is its author's. */
+    /** A question; the rest of the name is its {@link QuestionOrigin}, and what its author adds. */
     static final String QUESTION = "murmur/question/";
 
     /** A certificate; the rest of the name is its height. */
     static final String CERTIFICATE = "murmur/certificate/";
+
+    /** A voter's {@link OpenList}; the rest of the name is the number of the part. */
+    static final String OPEN = "murmur/open/";
 
     /** Evidence against a voter; the rest of the name is an epoch and the voter's number in it. */
     static final String EVIDENCE = "murmur/evidence/";
@@ -33,6 +37,11 @@ final class DecisionNames {
     /** Returns the name of an entry with an epoch. */
     static String epoch(Epoch epoch) {
         return EPOCH + epoch.number() + "/" + epoch.hash().hex().substring(0, 16);
+    }
+
+    /** Returns the name of an entry with the certificate of a block. */
+    static String certificate(Block block) {
+        return CERTIFICATE + block.height();
     }
 
     /** Returns the name of an entry with evidence. */

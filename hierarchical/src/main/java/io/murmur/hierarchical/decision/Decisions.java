@@ -9,8 +9,8 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An agent's part in the decisions of its swarm. It learns of voters, questions and certificates as entries. If it is a voter
@@ -22,11 +22,14 @@ public final class Decisions {
     private final AgentContext local;
     private final SignatureCheck signatures;
     private final Bytes authority;
-    private final DecisionStore store;
+    private final AuthorityStore store;
     private final Hash identity;
-    private final Questions questions = new Questions(this::isPast);
+    private final Questions questions;
     private final Passports passports;
     private final Course course;
+    private final QuestionIntake questionIntake;
+    private final CertificateIntake certificateIntake;
+
     private boolean isStale;
     private boolean isLooking;
 
@@ -46,10 +49,14 @@ public final class Decisions {
         this.local = local;
         this.signatures = signatures;
         this.authority = authority;
-        this.store = store;
+        this.store = new AuthorityStore(store);
+        this.questions = new Questions(this::isUndecided, local::nowMillis);
         this.identity = VoterDirectory.identity(own.publicKey(), hasher());
         this.passports = new Passports(authority, signatures, hasher());
-        this.course = new Course(local, settings, own, signatures, store, questions, passports, this::lookAgain);
+        this.course = new Course(local, settings, own, signatures, this.store, questions, passports, this::lookAgain);
+        OpenLists lists = new OpenLists(local, settings, own.publicKey(), course.epochs());
+        this.questionIntake = new QuestionIntake(local, course, questions, lists);
+        this.certificateIntake = new CertificateIntake(local, settings, signatures, course);
     }
 
     private Hasher hasher() {
@@ -60,7 +67,7 @@ public final class Decisions {
 
     /** Goes on where the agent was before a restart. */
     public void start() {
-        course.recall(store.kept());
+        course.recall(store.open(authority, signatures, hasher()));
         lookAgain();
     }
 
@@ -98,8 +105,11 @@ public final class Decisions {
     /** Takes a timer of {@link TimerKinds#DECISIONS} or {@link TimerKinds#AGREEMENT}. */
     public void fire(long token) {
         Voting voting = course.voting();
+        Chain chain = course.chain();
         if (token == Notices.TIMER) {
             course.notices().fire();
+        } else if (token == QuestionIntake.TIMER && chain != null) {
+            questionIntake.fire(chain);
         } else if (voting != null) {
             voting.fire(token);
         }
@@ -107,6 +117,15 @@ public final class Decisions {
 
     /** Does what an input left to do. Nothing else may be about to be sent. */
     public void settle() {
+        Chain chain = course.chain();
+        do {
+            settleVoting();
+        } while (chain != null && questionIntake.review(chain));
+        questionIntake.settle();
+        course.notices().settle();
+    }
+
+    private void settleVoting() {
         Voting settled = null;
         Voting voting = course.voting();
         while (voting != null && !voting.equals(settled)) { // the end of one epoch is the beginning of the next
@@ -114,7 +133,6 @@ public final class Decisions {
             settled = voting;
             voting = course.voting();
         }
-        course.notices().settle();
     }
 
     // --- what entries say ------------------------------------------------------------------------------------------
@@ -126,10 +144,13 @@ public final class Decisions {
         }
         String name = DecisionNames.of(entry);
         Voting voting = course.voting();
-        if (name.startsWith(DecisionNames.QUESTION)) {
-            learntQuestion(entry);
-        } else if (name.startsWith(DecisionNames.CERTIFICATE)) {
-            learntCertificate(entry);
+        Chain chain = course.chain();
+        if (name.startsWith(DecisionNames.QUESTION) && chain != null) {
+            questionIntake.learntQuestion(entry, chain);
+        } else if (name.startsWith(DecisionNames.CERTIFICATE) && chain != null) {
+            certificateIntake.learnt(entry, chain);
+        } else if (name.startsWith(DecisionNames.OPEN)) {
+            questionIntake.learntList(entry);
         } else if (name.startsWith(DecisionNames.EPOCH)) {
             learntEpoch(entry);
         } else if (name.startsWith(DecisionNames.EVIDENCE)) {
@@ -141,18 +162,10 @@ public final class Decisions {
         }
     }
 
-    /** Takes the news that an entry of an agent tells nothing of use. */
-    private void lost(String name) {
-        Voting voting = course.voting();
-        if (voting != null) {
-            course.notices().lost(name, 1 + voting.self());
-        }
-    }
-
     private void learntEpoch(Entry entry) {
         Founding found = Founding.read(Bytes.of(entry.value()), hasher());
         if (found == null) {
-            lost(DecisionNames.of(entry));
+            course.lost(DecisionNames.of(entry));
             return;
         }
         Epoch epoch = found.epoch();
@@ -188,78 +201,9 @@ public final class Decisions {
         }
     }
 
-    private void learntQuestion(Entry entry) {
-        Chain now = course.chain();
-        Bytes key = Bytes.of(entry.keyBytes());
-        Bytes text = Bytes.of(entry.value());
-        OpenQuestion known = questions.at(key);
-        if (known != null) {
-            if (!text.equals(known.question().encode())) {
-                known.cancel(); // its author deleted it, or wrote something else in its place
-                course.changed();
-            }
-            return;
-        }
-        Question question = now == null ? null : Question.read(text);
-        if (now == null || question == null) {
-            return;
-        }
-        Hash id = Question.id(entry.keyBytes(), text, hasher());
-        AskedQuestion asked = new AskedQuestion(id, key, question, entry.owner());
-        if (now.isClosed(id)) {
-            store.keepSoon(now.add(asked));
-            course.old().closed(asked, now.closedAt(id));
-            course.changed();
-        } else if (questions.hasRoom(entry.owner())) {
-            OpenQuestion open = new OpenQuestion(asked, Version.millis(entry.version()));
-            questions.add(open);
-            Voting voting = course.voting();
-            if (voting != null) {
-                voting.asked(open);
-            }
-            local.observe(new DecisionEvent.Asked(id, entry.owner()));
-            course.changed();
-        }
-    }
-
-    private boolean isPast(OpenQuestion question) {
+    private boolean isUndecided(OpenQuestion question) {
         Chain chain = course.chain();
-        return chain != null
-                && chain.isUnsureOf(question.askedMillis())
-                && question.question().endMillis() <= local.nowMillis();
-    }
-
-    private void learntCertificate(Entry entry) {
-        Chain now = course.chain();
-        Notices notices = course.notices();
-        Certificate certificate = Certificate.read(Bytes.of(entry.value()), hasher());
-        String name = DecisionNames.of(entry);
-        if (certificate == null
-                || !name.equals(DecisionNames.CERTIFICATE + certificate.block().height())) {
-            lost(name);
-            return;
-        }
-        if (now == null) {
-            return;
-        }
-        long height = certificate.block().height();
-        boolean isOwn = entry.owner() == local.id();
-        if (isOwn && certificate.block().nextEpoch().isZero()) {
-            // one that begins an epoch stays: without it, agents that join later would not get past it
-            course.old().add(height, Bytes.of(entry.keyBytes()));
-        }
-        if (!now.lacks(height) && (isOwn || !notices.awaits(name))) {
-            notices.learnt(name);
-            return;
-        }
-        // a liar may have the right block, and signatures that are none
-        Founding founding = course.epochs().of(certificate.block().epoch());
-        if (founding != null && certificate.isOf(founding.epoch(), signatures, hasher())) {
-            notices.learnt(name);
-            if (now.lacks(height)) {
-                course.close(certificate);
-            }
-        }
+        return chain != null && questionIntake.isUndecided(question, chain);
     }
 
     // --- what the application wants --------------------------------------------------------------------------------
@@ -282,12 +226,27 @@ public final class Decisions {
 
     /** Returns whether the agent may ask one more question. */
     public boolean hasRoom() {
-        return course.chain() != null && questions.mayAsk(local.id());
+        Chain chain = course.chain();
+        return chain != null && questionIntake.mayAsk(chain);
     }
 
-    /** Returns the key under which this agent may ask a question. */
+    /** Returns a key under which this agent may ask a question now. It includes the time and the last block. */
     public byte[] questionKey(String name) {
-        return DecisionNames.key(identity, DecisionNames.QUESTION + name);
+        Chain chain = course.chain();
+        return DecisionNames.key(
+                identity,
+                chain == null
+                        ? DecisionNames.QUESTION + name
+                        : chain.origin(local.nowMillis()).name(name));
+    }
+
+    /**
+     * Returns the value that cancels a question when it is written under the question's key; null unless the question is open
+     * and this agent asked it.
+     */
+    public @Nullable Bytes withdrawal(Hash question) {
+        OpenQuestion open = questions.get(question);
+        return open == null || open.asked().author() != local.id() ? null : QuestionEntry.cancellation(open);
     }
 
     /** Returns the key under which this agent tells the swarm an epoch. */

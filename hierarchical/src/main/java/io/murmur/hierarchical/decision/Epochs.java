@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,24 @@ final class Epochs {
                 }
             }
         });
+    }
+
+    /** Returns the earliest signed epoch among stored records, or null. Its signature says which authority the records belong to. */
+    static @Nullable Founding first(Map<String, Bytes> kept, Hasher hasher) {
+        return kept.entrySet().stream()
+                .filter(each -> each.getKey().startsWith(EPOCH))
+                .map(each -> Founding.read(each.getValue(), hasher))
+                .filter(Objects::nonNull)
+                .filter(Founding::isSigned)
+                .min(Comparator.comparingInt(each -> each.epoch().number()))
+                .orElse(null);
+    }
+
+    /** Returns the certificate of the block that ended an epoch; null if the next one has not begun. */
+    @Nullable
+    Certificate lastOf(int number) {
+        Map.Entry<Integer, BegunEpoch> next = begun.higherEntry(number);
+        return next == null ? null : next.getValue().namedBy();
     }
 
     /** Returns the epoch that the agent is in, or null. */

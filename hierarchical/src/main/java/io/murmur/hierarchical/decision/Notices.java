@@ -40,7 +40,7 @@ final class Notices {
      * @param turn how many others tell it before this agent does
      */
     void certificate(Certificate certificate, int turn) {
-        plan(DecisionNames.CERTIFICATE + certificate.block().height(), certificate.encode(), turn);
+        plan(DecisionNames.certificate(certificate.block()), certificate.encode(), turn);
     }
 
     /** Takes an epoch that is to be told. */
@@ -91,9 +91,10 @@ final class Notices {
         }
     }
 
-    /** Returns whether this agent is to tell something of this name, unless another one does. */
-    boolean awaits(String name) {
-        return waiting.containsKey(name);
+    /** Returns what this agent is to tell under this name, unless another one does; {@link Bytes#NONE} for nothing. */
+    Bytes awaited(String name) {
+        Waiting planned = waiting.get(name);
+        return planned == null ? Bytes.NONE : planned.value();
     }
 
     /** Takes the news that the state holds a genuine entry of this name. */

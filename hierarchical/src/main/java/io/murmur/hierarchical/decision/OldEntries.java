@@ -33,9 +33,15 @@ final class OldEntries {
         }
     }
 
-    /** Deletes all entries about blocks so long before the next one that no agent keeps their certificates. */
-    void delete(long nextHeight) {
-        while (!keys.isEmpty() && keys.firstKey() < nextHeight - Chain.CERTIFICATES_MAX) {
+    /** Forgets all keys, since the heights that they belong to have changed. */
+    void clear() {
+        keys.clear();
+        known.clear();
+    }
+
+    /** Deletes all entries about blocks below a height. */
+    void delete(long below) {
+        while (!keys.isEmpty() && keys.firstKey() < below) {
             for (Bytes key : keys.pollFirstEntry().getValue()) {
                 known.remove(key);
                 local.write(key, null);

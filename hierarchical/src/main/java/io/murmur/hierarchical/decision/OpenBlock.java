@@ -20,11 +20,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The block that the voters agree on now, as one of them sees it. */
 final class OpenBlock implements AgreementHost {
     static final String STATE = "state";
+
+    /** From this round on a new block has one result: a result that other voters cannot judge must not block the rest. */
+    private static final int SINGLE_RESULT_ROUND = 3;
+
+    /** The results of a block that voters' questions get first. */
+    private static final int RESULTS_OF_VOTERS = 4;
 
     private final Chain chain;
     private final Questions questions;
@@ -49,6 +57,9 @@ final class OpenBlock implements AgreementHost {
         Judgement judge(Block block);
 
         Hasher hasher();
+
+        /** Returns an index below a size: the first one half of the time, else any. */
+        int randomIndex(int size);
 
         Bytes sign(Hash subject);
 
@@ -99,20 +110,32 @@ final class OpenBlock implements AgreementHost {
         return exchange.answer(missing);
     }
 
-    /** Returns the results that there are already, in the order in which the questions were asked. */
-    static List<QuestionResult> ripe(Questions questions, Chain chain, long nowMillis) {
+    /** Returns the results that there are already for questions of some authors, in the order in which they were asked. */
+    static Stream<QuestionResult> ripe(Questions questions, Chain chain, long nowMillis, LongPredicate authors) {
         return questions.all().stream()
-                .filter(question -> !chain.isUnsureOf(question.askedMillis()))
+                .filter(question -> authors.test(question.asked().author()) && questions.isUndecided(question))
                 .map(question -> question.result(chain.voters(), nowMillis))
-                .filter(Objects::nonNull)
-                .limit(Block.RESULTS_MAX)
-                .toList();
+                .filter(Objects::nonNull);
+    }
+
+    /** Selects the results for a block of this round. */
+    private List<QuestionResult> select(int round) {
+        long nowMillis = around.nowMillis(); // not the block's time, which may be ahead of all clocks
+        Stream<QuestionResult> results = Stream.concat(
+                        ripe(questions, chain, nowMillis, chain::isVoter).limit(RESULTS_OF_VOTERS),
+                        ripe(questions, chain, nowMillis, _ -> true))
+                .distinct();
+        if (round < SINGLE_RESULT_ROUND) {
+            return results.limit(Block.RESULTS_MAX).toList();
+        }
+        List<QuestionResult> all = results.toList();
+        return all.isEmpty() ? all : List.of(all.get(around.randomIndex(all.size())));
     }
 
     @Override
     public @Nullable Block propose() {
         long millis = Math.max(around.nowMillis(), chain.millis());
-        List<QuestionResult> results = ripe(questions, chain, millis);
+        List<QuestionResult> results = select(agreement.state().round());
         if (results.isEmpty() && !around.isUrgent(millis)) {
             return null;
         }
@@ -135,7 +158,10 @@ final class OpenBlock implements AgreementHost {
 
     @Override
     public Judgement judge(Block block) {
-        if (Math.abs(block.millis() - around.nowMillis()) > around.clockMillis()) {
+        long latestMillis = around.nowMillis() + around.clockMillis();
+        // after a block from wrong clocks, the chain's time stands still until the clocks reach it
+        if (block.millis() < around.nowMillis() - around.clockMillis()
+                || block.millis() > Math.max(latestMillis, chain.millis())) {
             return Judgement.REFUSED;
         }
         if (block.report().proposer() != agreement.proposer(agreement.state().round())) {
@@ -143,7 +169,7 @@ final class OpenBlock implements AgreementHost {
         }
         Judgement judgement = around.judge(block);
         for (QuestionResult result : block.results()) {
-            Judgement one = judge(result, block.millis());
+            Judgement one = judge(result, Math.min(block.millis(), latestMillis));
             judgement = judgement.and(one);
         }
         return judgement;
@@ -151,14 +177,13 @@ final class OpenBlock implements AgreementHost {
 
     private Judgement judge(QuestionResult result, long millis) {
         OpenQuestion question = questions.get(result.question());
-        if (question == null || chain.isUnsureOf(question.askedMillis())) {
+        if (question == null || !questions.isUndecided(question)) {
             return chain.isClosed(result.question()) ? Judgement.REFUSED : Judgement.UNDECIDED;
         }
         if (result.outcome() == QuestionOutcome.CANCELLED) {
             return question.isCancelled() ? Judgement.ACCEPTED : Judgement.UNDECIDED;
         }
-        boolean isEarly = result.outcome() == QuestionOutcome.NO_QUORUM
-                && millis < question.question().endMillis();
+        boolean isEarly = result.outcome() == QuestionOutcome.NO_QUORUM && millis < question.endMillis();
         boolean hasQuorumHere = result.outcome() == QuestionOutcome.NO_QUORUM
                 && question.count(chain.voters()).outcome() == QuestionOutcome.DECIDED;
         // the next proposer must learn that a voter signed two answers, or it counts one of them again

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** A question that has no result yet, and the ballots for it. */
 final class OpenQuestion {
     private final AskedQuestion asked;
-    private final long askedMillis;
+    private final QuestionOrigin origin;
     private final Map<Integer, Ballot> ballots = new TreeMap<>();
 
     /** The second answers of voters that signed two. None of them counts. */
@@ -26,10 +26,13 @@ final class OpenQuestion {
     private int[] answers = new int[0];
 
     private boolean isCancelled;
+    private boolean isOrphan;
+    private int checksWithoutEntry;
+    private long undecidedBefore = -1;
 
-    OpenQuestion(AskedQuestion asked, long askedMillis) {
+    OpenQuestion(AskedQuestion asked, QuestionOrigin origin) {
         this.asked = asked;
-        this.askedMillis = askedMillis;
+        this.origin = origin;
     }
 
     AskedQuestion asked() {
@@ -48,9 +51,38 @@ final class OpenQuestion {
         return choice >= 1 && choice <= question().choices().size();
     }
 
-    /** Returns when its author asked, by the author's clock. */
-    long askedMillis() {
-        return askedMillis;
+    QuestionOrigin origin() {
+        return origin;
+    }
+
+    /** Returns when the ballots are counted at the latest. */
+    long endMillis() {
+        return Question.limitEnd(question().endMillis(), origin.millis());
+    }
+
+    /** Returns a height below which it is known to have no result; -1 if nothing is known. */
+    long undecidedBefore() {
+        return undecidedBefore;
+    }
+
+    void undecidedBefore(long height) {
+        undecidedBefore = height;
+    }
+
+    boolean isOrphan() {
+        return isOrphan;
+    }
+
+    /** Records that its entry no longer holds the question. That cancels it. */
+    void orphan() {
+        isOrphan = true;
+        cancel();
+    }
+
+    /** Counts a periodic check. Returns in how many checks in a row the entry was gone. */
+    int countCheck(boolean isEntryGone) {
+        checksWithoutEntry = isEntryGone ? checksWithoutEntry + 1 : 0;
+        return checksWithoutEntry;
     }
 
     boolean isCancelled() {
@@ -125,10 +157,7 @@ final class OpenQuestion {
     @Nullable
     QuestionResult result(VoterSet voters, long nowMillis) {
         QuestionResult result = count(voters);
-        return result.outcome() == QuestionOutcome.NO_QUORUM
-                        && nowMillis < question().endMillis()
-                ? null
-                : result;
+        return result.outcome() == QuestionOutcome.NO_QUORUM && nowMillis < endMillis() ? null : result;
     }
 
     /** Returns the ballots of voters that a result counts with another answer. */

@@ -1,6 +1,5 @@
 package io.murmur.hierarchical.decision;
 
-import io.murmur.hierarchical.agreement.QuestionResult;
 import io.murmur.hierarchical.wire.RecordReader;
 import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Hash;
@@ -10,12 +9,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The ballots that this agent signed, so that it never signs two for one question, whatever happens to it. */
 final class OwnBallots {
     private static final String BALLOT = "ballot/";
     private static final int SIGNATURE_BYTES = 64;
+
+    /** More than can be open. The rest are about questions whose results this agent missed. */
+    private static final int BALLOTS_MAX = 10_000;
 
     private final DecisionStore store;
     private final Map<Hash, Answer> answers = new HashMap<>();
@@ -76,13 +79,18 @@ final class OwnBallots {
         return true;
     }
 
-    /** Forgets the ballots for closed questions. */
-    void forget(List<QuestionResult> closed) {
-        closed.forEach(result -> answers.remove(result.question()));
+    /** Forgets the ballot for a closed question. Returns the change on disk. */
+    Map<String, Bytes> forget(Hash question) {
+        answers.remove(question);
+        return Collections.singletonMap(BALLOT + question.hex(), Bytes.NONE);
     }
 
-    /** Returns the change on disk when a question is closed. */
-    static Map<String, Bytes> without(Hash question) {
-        return Collections.singletonMap(BALLOT + question.hex(), Bytes.NONE);
+    /** Forgets the ballots for questions that are not open, if there are too many. Returns the changes on disk. */
+    Map<String, Bytes> trim(Predicate<Hash> isOpen) {
+        Map<String, Bytes> changes = new TreeMap<>();
+        if (answers.size() > BALLOTS_MAX) {
+            answers.keySet().stream().filter(isOpen.negate()).toList().forEach(id -> changes.putAll(forget(id)));
+        }
+        return changes;
     }
 }

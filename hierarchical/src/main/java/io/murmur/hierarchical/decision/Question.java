@@ -28,8 +28,16 @@ public record Question(String text, List<String> choices, long endMillis) {
     /** The longest choice, in bytes of UTF-8. */
     public static final int CHOICE_BYTES_MAX = 128;
 
+    /** The longest time that a question stays open: 366 days. */
+    public static final long OPEN_MILLIS_MAX = 366 * 86_400_000L;
+
     private static final int FORMAT = 1;
     private static final int CHOICES_MIN = 2;
+
+    /** Returns the end that applies to a question which is asked at a time with this end. */
+    public static long limitEnd(long endMillis, long askedMillis) {
+        return Math.min(endMillis, askedMillis + OPEN_MILLIS_MAX);
+    }
 
     /** Returns the encoding, which is the value of the question's entry. */
     public Bytes encode() {

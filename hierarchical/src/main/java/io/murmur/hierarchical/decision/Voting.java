@@ -53,6 +53,7 @@ final class Voting implements OpenBlock.Surroundings {
     private boolean isStirred = true;
     private boolean isTicking;
     private long lookedNanos;
+    private long resentNanos;
 
     /**
      * The part of a voter in an epoch.
@@ -289,15 +290,21 @@ final class Voting implements OpenBlock.Surroundings {
 
     private boolean hasResults() {
         return isUrgent(nowMillis())
-                || !OpenBlock.ripe(questions, chain, nowMillis()).isEmpty();
+                || OpenBlock.ripe(questions, chain, nowMillis(), _ -> true)
+                        .findAny()
+                        .isPresent();
     }
 
     /** Takes the news that a block is decided. The voters go on with the next one. */
-    void closed(Certificate certificate) {
-        memory.answers().forget(certificate.block().results());
+    void closed() {
         recent.decided();
         blocks.decided(chain.height());
         isStirred = true;
+    }
+
+    /** Abandons the agreement in progress, since the blocks before it were rolled back. */
+    void discardBlocks() {
+        blocks.decided(Long.MAX_VALUE);
     }
 
     /** Takes the address that an agent tells, which may be no voter. */
@@ -316,7 +323,7 @@ final class Voting implements OpenBlock.Surroundings {
     private long untilNextEnd() {
         long nowMillis = nowMillis();
         long endMillis = questions.all().stream()
-                .mapToLong(question -> question.question().endMillis())
+                .mapToLong(OpenQuestion::endMillis)
                 .filter(end -> end > nowMillis)
                 .min()
                 .orElse(Long.MAX_VALUE);
@@ -366,6 +373,11 @@ final class Voting implements OpenBlock.Surroundings {
         if (open != null) {
             ask(new Content.OfMissing(chain.epoch().number(), open.ask()));
         }
+        if (open != null && local.nowNanos() - resentNanos >= settings.lookNanos() && !hasResults()) {
+            // voters that missed these votes have no reason to take part, and without them the round never ends
+            resentNanos = local.nowNanos();
+            open.agreement().resend();
+        }
         if (open != null || local.nowNanos() - lookedNanos >= settings.lookNanos()) {
             lookedNanos = local.nowNanos();
             for (OpenQuestion question : questions.next(LOOKS)) {
@@ -405,6 +417,11 @@ final class Voting implements OpenBlock.Surroundings {
     @Override
     public Hasher hasher() {
         return local.tools().hasher();
+    }
+
+    @Override
+    public int randomIndex(int size) {
+        return Math.max(0, local.random().nextInt(2 * size) - size);
     }
 
     @Override

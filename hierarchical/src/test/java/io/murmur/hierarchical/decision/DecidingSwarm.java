@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.decision;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,6 +26,7 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramWriter;
@@ -48,6 +50,10 @@ final class DecidingSwarm {
     private final Map<Long, AgentContext> contexts = new HashMap<>();
     private final Swarm swarm;
     private final int groupMax;
+    private final DecisionSettings settings;
+    private final Map<String, Entry> asked = new HashMap<>();
+    private Bytes authority = AUTHORITY;
+    private int lives;
     private @Nullable Epoch epoch;
 
     /** Makes a flat swarm whose first agents vote. */
@@ -61,6 +67,11 @@ final class DecidingSwarm {
      * @param groupMax the most agents of a group; 0 for a flat swarm
      */
     DecidingSwarm(int agents, int voters, long seed, int groupMax) {
+        this(agents, voters, seed, groupMax, DecisionSettings.LOCAL);
+    }
+
+    DecidingSwarm(int agents, int voters, long seed, int groupMax, DecisionSettings settings) {
+        this.settings = settings;
         this.groupMax = groupMax;
         swarm = new Swarm(Settings.lan(), seed).extending(this::extension);
         List<Member> members = IntStream.range(0, agents).mapToObj(this::member).toList();
@@ -84,17 +95,47 @@ final class DecidingSwarm {
         Epoch next =
                 Epoch.named(before, swarm.nowNanos() / Swarm.MILLI, Hash.ZERO, WeightRule.BALANCED, nominees, hasher);
         epoch = next;
-        Founding founding = new Founding(next, sign(AUTHORITY, Founding.subject(next, hasher)));
+        Founding founding = new Founding(next, sign(authority, Founding.subject(next, hasher)));
         int teller =
                 IntStream.range(0, swarm.size()).filter(swarm::runs).findFirst().orElseThrow();
         write(teller, DecisionNames.epoch(next), founding.encode());
+    }
+
+    /** Restarts all running agents with the key of an authority. */
+    void trust(Bytes next) {
+        authority = next;
+        IntStream.range(0, swarm.size()).filter(swarm::runs).forEach(this::restart);
+    }
+
+    /** Stops an agent unless it is down, and starts it with what its disk holds. */
+    void restart(int index) {
+        swarm.crash(index);
+        swarm.resume(
+                index,
+                ++lives,
+                IntStream.range(0, swarm.size()).filter(swarm::runs).toArray());
+    }
+
+    /** A copy of an agent's data folder. */
+    record Backup(int index, State state, Map<String, Bytes> decisions) {}
+
+    Backup backup(int index) {
+        return new Backup(index, swarm.agent(index).state(), disk(index).kept());
+    }
+
+    /** Restarts an agent from a backup. */
+    void restore(Backup backup) {
+        Objects.requireNonNull(contexts.get(id(backup.index()))).state(backup.state());
+        disk(backup.index()).kept.clear();
+        disk(backup.index()).kept.putAll(backup.decisions());
+        restart(backup.index());
     }
 
     /** Has an agent tell that the authority revokes the passport of another one. */
     void revoke(int teller, int revoked) {
         Revocation unsigned =
                 new Revocation(key(revoked), 1, swarm.nowNanos() / Swarm.MILLI, Long.MAX_VALUE, Bytes.NONE);
-        Revocation signed = unsigned.signed(sign(AUTHORITY, unsigned.subject(hasher)));
+        Revocation signed = unsigned.signed(sign(authority, unsigned.subject(hasher)));
         write(teller, DecisionNames.REVOCATION + revoked, signed.encode());
     }
 
@@ -160,7 +201,7 @@ final class DecidingSwarm {
             }
         };
         Disk disk = disks.computeIfAbsent(local.id(), _ -> new Disk());
-        Decisions decisions = new Decisions(local, DecisionSettings.LOCAL, own, signatures(), AUTHORITY, disk);
+        Decisions decisions = new Decisions(local, settings, own, signatures(), authority, disk);
         return groupMax == 0
                 ? new FlatSwarm(decisions)
                 : new Hierarchy(
@@ -292,7 +333,10 @@ final class DecidingSwarm {
 
     /** Has an agent write an entry of a name that the protocol knows, whatever its value. */
     Entry write(int index, String name, Bytes value) {
-        byte[] key = DecisionNames.key(VoterDirectory.identity(key(index), hasher), name);
+        return write(index, DecisionNames.key(VoterDirectory.identity(key(index), hasher), name), value);
+    }
+
+    private Entry write(int index, byte[] key, Bytes value) {
         List<Outcome> outcomes = new ArrayList<>();
         swarm.act(index, agent -> outcomes.add(agent.put(swarm.nowNanos(), key, value.toArray(), Scope.SWARM)));
         return assertInstanceOf(Outcome.Written.class, outcomes.getFirst()).entry();
@@ -300,15 +344,68 @@ final class DecidingSwarm {
 
     /** Has an agent ask a question; returns its id. */
     Hash ask(int index, String text, double seconds) {
+        return ask(index, decisions(index).questionKey(text), text, seconds);
+    }
+
+    /** Has an agent ask as release a3b3cb8 does, under a key that says nothing of its origin. */
+    Hash askWithoutOrigin(int index, String text, double seconds) {
+        Hash identity = VoterDirectory.identity(key(index), hasher);
+        return ask(index, DecisionNames.key(identity, DecisionNames.QUESTION + text), text, seconds);
+    }
+
+    private Hash ask(int index, byte[] key, String text, double seconds) {
         long end = (swarm.nowNanos() + (long) (seconds * Swarm.SECOND)) / Swarm.MILLI;
         Bytes question = new Question(text, Question.YES_OR_NO, end).encode();
-        Entry entry = write(index, DecisionNames.QUESTION + text, question);
-        return Question.id(entry.keyBytes(), question, hasher);
+        asked.put(text, write(index, key, question));
+        return Question.id(key, question, hasher);
+    }
+
+    /** Has an agent write the entry of its question once more, unchanged. */
+    void askAgain(int index, String text) {
+        Entry entry = Objects.requireNonNull(asked.get(text));
+        write(index, entry.keyBytes(), Bytes.of(entry.value()));
     }
 
     /** Has an agent take its question back. */
     void cancel(int index, String text) {
-        delete(index, DecisionNames.QUESTION + text);
+        Entry entry = Objects.requireNonNull(asked.get(text));
+        Hash id = Question.id(entry.keyBytes(), Bytes.of(entry.value()), hasher);
+        write(index, entry.keyBytes(), Objects.requireNonNull(decisions(index).withdrawal(id)));
+    }
+
+    /** Makes blocks, each with so many questions of an agent that end at once. */
+    void fill(int index, int blocks, int each) {
+        for (int block = 0; block < blocks; block++) {
+            List<Hash> fillers = IntStream.range(0, each)
+                    .mapToObj(_ -> ask(index, "filler " + asked.size(), 0.02))
+                    .toList();
+            for (int step = 0; !fillers.stream().allMatch(filler -> knows(index, filler)); step++) {
+                assertTrue(step < 1_000, "no block");
+                run(0.05);
+            }
+        }
+    }
+
+    boolean isOpen(int index, Hash question) {
+        return decisions(index).view().open().stream()
+                .anyMatch(poll -> poll.asked().id().equals(question));
+    }
+
+    /** Has voters answer a question, and asserts that they could. */
+    void answer(Hash question, int choice, int... voters) {
+        for (int voter : voters) {
+            assertEquals(VoteOutcome.CAST, vote(voter, question, choice), "voter " + voter);
+        }
+    }
+
+    /** Returns the heights of all blocks in which any agent has ever seen a result of a question. */
+    List<Long> heights(Hash question) {
+        return swarm.chronicle()
+                .events(DecisionEvent.Decided.class)
+                .filter(decided -> decided.result().question().equals(question))
+                .map(DecisionEvent.Decided::height)
+                .distinct()
+                .toList();
     }
 
     /** Has an agent delete an entry of a name that the protocol knows. */

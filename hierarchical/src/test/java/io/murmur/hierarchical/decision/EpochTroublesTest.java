@@ -52,7 +52,7 @@ class EpochTroublesTest {
         DecidingSwarm swarm = new DecidingSwarm(4, 4, 1);
         bar(swarm, 3, 4);
         swarm.swarm().crash(3);
-        for (int i = 0; i < Chain.CERTIFICATES_MAX + 20; i++) {
+        for (int i = 0; i < DecisionSettings.LOCAL.blocksKept() + 20; i++) {
             Hash question = swarm.ask(0, "question " + i, 3_600);
             swarm.run(0.5);
             IntStream.range(0, 3).forEach(voter -> swarm.vote(voter, question, ACCEPT));

@@ -118,7 +118,7 @@ class VoterTroublesTest {
     @Test
     void hundredsOfDecisionsLeaveABoundedState() {
         DecidingSwarm swarm = new DecidingSwarm(2, 1, 6);
-        int count = Chain.CERTIFICATES_MAX + 50;
+        int count = DecisionSettings.LOCAL.blocksKept() + 50;
         for (int i = 0; i < count; i++) {
             Hash question = swarm.ask(i % 2, "question " + i, 3_600);
             swarm.run(1);
@@ -128,7 +128,7 @@ class VoterTroublesTest {
         swarm.join();
         swarm.run(10);
         State state = swarm.swarm().agent(2).state();
-        assertTrue(state.size() - state.tombstones() <= 2 * Chain.CERTIFICATES_MAX + 10, state::toString);
+        assertTrue(state.size() - state.tombstones() <= 2 * DecisionSettings.LOCAL.blocksKept() + 10, state::toString);
         assertEquals(0, swarm.decisions(2).view().open().size());
     }
 }

@@ -13,7 +13,7 @@ public final class DecisionDocuments {
      * @param text for people
      * @param choices what voters choose from, 2 to 15; absent for {@code accept}, {@code reject} and {@code abstain}
      * @param until when the answers are counted at the latest: a time from now such as {@code 10m}, or a moment such as {@code
-     *     2027-01-31T12:00:00Z}
+     *     2027-01-31T12:00:00Z}. A question ends after 366 days at the latest
      */
     public record AskDocument(String text, @Nullable List<String> choices, String until) {}
 

@@ -29,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +106,9 @@ final class Polls {
         byte[] key = Entries.patiently(node.decide((decisions, now) ->
                 decisions.hasRoom() ? decisions.questionKey(UUID.randomUUID().toString()) : new byte[0]));
         if (key.length == 0) {
-            throw new Refused(Problem.of(ProblemKind.QUESTIONS, "wait for a result, or take a question back"));
+            throw new Refused(Problem.of(
+                    ProblemKind.QUESTIONS,
+                    "wait for a result or cancel a question; an agent without a vote may ask once a second"));
         }
         var _ = entries.put(key, question.toArray(), Scope.SWARM, Condition.NONE, creation);
         DecisionView view = node.decisions().view();
@@ -124,9 +127,18 @@ final class Polls {
             throw new Refused(Problem.badRequest("there must be 2 to " + QuestionResult.CHOICES_MAX
                     + " choices, each with 1 to " + Question.CHOICE_BYTES_MAX + " bytes"));
         }
+        if (!isText(text) || !choices.stream().allMatch(Polls::isText)) {
+            throw new Refused(Problem.badRequest(
+                    "text and choices must be valid Unicode, without unpaired surrogates or U+FFFD"));
+        }
         if (choices.stream().distinct().count() < choices.size()) {
             throw new Refused(Problem.badRequest("two choices are the same"));
         }
+    }
+
+    /** UTF-8 cannot encode an unpaired surrogate, and voters take U+FFFD for a damaged question. */
+    private static boolean isText(String text) {
+        return text.codePoints().noneMatch(each -> each == 0xFFFD || Character.getType(each) == Character.SURROGATE);
     }
 
     private static int bytes(String text) {
@@ -140,7 +152,7 @@ final class Polls {
                     ? Instant.parse(until).toEpochMilli()
                     : nowMillis + Span.parse(until).nanos() / 1_000_000;
             if (endMillis > nowMillis) {
-                return endMillis;
+                return Question.limitEnd(endMillis, nowMillis);
             }
         } catch (IllegalArgumentException | ArithmeticException | DateTimeParseException e) {
             // told below
@@ -159,10 +171,12 @@ final class Polls {
             String author = Documents.hex(asked.author());
             throw new Refused(Problem.of(ProblemKind.KEY_OWNER, "only agent " + author + " can take it back"));
         }
-        byte[] key = asked.key().toArray();
-        if (node.view().find(Scope.SWARM, Scope.SWARM.place(key, new Hasher())) != null) {
-            var _ = entries.delete(key, Scope.SWARM, Condition.NONE, creation);
+        Optional<Bytes> withdrawal = Entries.patiently(
+                node.decide((decisions, now) -> Optional.ofNullable(decisions.withdrawal(asked.id()))));
+        if (withdrawal.isEmpty()) {
+            throw new Refused(Problem.of(ProblemKind.CLOSED, "the result came before the cancellation"));
         }
+        var _ = entries.put(asked.key().toArray(), withdrawal.get().toArray(), Scope.SWARM, Condition.NONE, creation);
         return QuestionFinder.describe(view, open);
     }
 

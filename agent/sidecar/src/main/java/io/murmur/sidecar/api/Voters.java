@@ -93,7 +93,8 @@ final class Voters {
                     ProblemKind.FOUNDED,
                     named == null
                             ? "begin with the first voters, which this agent does not know"
-                            : "name others with `murmur ca found --after` and the file that named the present ones"));
+                            : "name others with `murmur ca found --after` and the file that named the present ones;"
+                                    + " if those have lost their quorum for good, start over with a new authority"));
         }
         if (!isKnown) {
             byte[] key = Entries.patiently(node.decide((decisions, now) -> decisions.epochKey(epoch)));

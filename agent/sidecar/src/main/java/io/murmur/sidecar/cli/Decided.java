@@ -2,12 +2,16 @@ package io.murmur.sidecar.cli;
 
 import io.murmur.sidecar.api.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.api.DecisionDocuments.QuestionDocument;
+import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** How people read questions, results and voters. */
 final class Decided {
     private static final int ID_SHOWN = 12;
     private static final int TEXT_SHOWN_MAX = 60;
+
+    private static final List<String> STATUSES = List.of("open", "decided", "no-quorum", "cancelled");
 
     private Decided() {}
 
@@ -28,7 +32,14 @@ final class Decided {
     }
 
     static String result(QuestionDocument question) {
-        return question.choice() != null ? Shown.line(question.choice()) : question.status();
+        return question.choice() != null ? choice(question.choice()) : question.status();
+    }
+
+    /** Returns the name of a choice that won, marked as a choice if it reads like the absence of one. */
+    static String choice(String name) {
+        String shown = Shown.line(name);
+        String word = shown.strip().toLowerCase(Locale.ROOT);
+        return STATUSES.contains(word) || word.startsWith("none:") ? "the choice \"" + shown + "\"" : shown;
     }
 
     /** A sentence about the voters, with how many of them may fail. */

@@ -24,7 +24,8 @@ final class ProposeCommand extends ApiCommand {
             names = "--until",
             paramLabel = "TIME",
             required = true,
-            description = "When the answers are counted at the latest, such as 10m or 2027-01-31T12:00:00Z.")
+            description = "When the answers are counted at the latest, such as 10m or 2027-01-31T12:00:00Z."
+                    + " A question ends after 366 days at the latest.")
     private String until = "";
 
     @Override

@@ -3,6 +3,8 @@ package io.murmur.sidecar.cli;
 import io.murmur.hierarchical.decision.CertificateCheck;
 import io.murmur.hierarchical.decision.CertificateCheck.Finding;
 import io.murmur.hierarchical.decision.CertificateCheck.Refusal;
+import io.murmur.hierarchical.decision.Epoch;
+import io.murmur.hierarchical.decision.EpochTrail;
 import io.murmur.hierarchical.decision.Passport;
 import io.murmur.hierarchical.decision.ProvenLie;
 import io.murmur.hierarchical.decision.SignatureCheck;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -51,6 +54,13 @@ final class VerifyCommand implements Callable<Integer> {
             description = "Passports of voters, to show their names beside their ids.")
     private List<Path> passports = new ArrayList<>();
 
+    @Option(
+            names = "--voters",
+            paramLabel = "FILE",
+            description = "The present voters, from `murmur voters --out` or `murmur ca found`. Refuses a decision"
+                    + " unless its signers have more than a third of their weight.")
+    private @Nullable Path voters;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -70,6 +80,7 @@ final class VerifyCommand implements Callable<Integer> {
     }
 
     private VerifyResult verdict(Bytes trusted, Map<Bytes, String> names) throws SwarmFileException {
+        Epoch present = voters == null ? null : present(voters, trusted);
         Bytes encoded;
         try {
             if (SwarmFile.EVIDENCE.isIn(file)) {
@@ -83,9 +94,22 @@ final class VerifyCommand implements Callable<Integer> {
             throw e;
         }
         return switch (new CertificateCheck(signatures, new Hasher()).check(encoded, trusted)) {
+            case Finding.Accepted accepted
+            when present != null && !CertificateCheck.isByPresentVoters(accepted.decision(), present) ->
+                VerifyResult.refused(Refusal.FORMER_VOTERS, words(Refusal.FORMER_VOTERS));
             case Finding.Accepted accepted -> VerifyResult.accepted(accepted, names);
             case Finding.Refused(Refusal why) -> VerifyResult.refused(why, words(why));
         };
+    }
+
+    private Epoch present(Path given, Bytes trusted) throws SwarmFileException {
+        EpochTrail trail = SwarmFile.FOUNDING.isIn(given)
+                ? new EpochTrail(SwarmFile.FOUNDING.read(given), List.of())
+                : SwarmFile.VOTERS.read(given);
+        if (new CertificateCheck(signatures, new Hasher()).refusal(trail, trusted) != null) {
+            throw new Failure(Failure.MISUSE, given + " does not hold voters of this authority");
+        }
+        return trail.end();
     }
 
     private VerifyResult verdict(ProvenLie lie, Bytes trusted, Map<Bytes, String> names) {
@@ -103,6 +127,7 @@ final class VerifyCommand implements Callable<Integer> {
             case NO_QUORUM -> "too few voters signed it";
             case FORGED_SIGNATURE -> "a voter's signature is forged";
             case OTHER_QUESTION -> "it answers another question";
+            case FORMER_VOTERS -> "former voters signed it, and the present ones may have decided otherwise";
         };
     }
 

@@ -30,7 +30,7 @@ record VerifyResult(
         boolean accepted,
         @Nullable String reason,
         @Nullable String message,
-        @Nullable Decided decision,
+        @Nullable Agreed decision,
         @Nullable Liar liar) {
     /**
      * A voter that lied.
@@ -49,7 +49,7 @@ record VerifyResult(
      * @param quorum the least weight that decides
      * @param weight of all voters
      */
-    record Decided(
+    record Agreed(
             String id,
             String question,
             String outcome,
@@ -107,7 +107,7 @@ record VerifyResult(
                 true,
                 null,
                 null,
-                new Decided(
+                new Agreed(
                         result.question().hex(),
                         question.text(),
                         result.outcome().name().toLowerCase(Locale.ROOT),
@@ -152,9 +152,9 @@ record VerifyResult(
         table.print(out);
     }
 
-    private static String result(Decided decided) {
+    private static String result(Agreed decided) {
         if (decided.choice != null) {
-            return Shown.line(decided.choice);
+            return Decided.choice(decided.choice);
         }
         return decided.outcome.equalsIgnoreCase(QuestionOutcome.CANCELLED.name())
                 ? "none: the question was cancelled"

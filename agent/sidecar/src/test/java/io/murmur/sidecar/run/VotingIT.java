@@ -8,6 +8,7 @@ import io.murmur.hierarchical.agreement.QuestionOutcome;
 import io.murmur.hierarchical.agreement.QuestionResult;
 import io.murmur.hierarchical.decision.Certificate;
 import io.murmur.hierarchical.decision.Passports;
+import io.murmur.hierarchical.decision.Question;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
@@ -172,6 +173,7 @@ class VotingIT {
             assertTrue(said.contains("nothing is decided if one voter fails"), said);
             refuses(swarm, 0, "The request makes no sense", "propose", "anything", "--until=yesterday");
             refuses(swarm, 0, "The request makes no sense", "propose", "anything", "--choice=one", "--until=1m");
+            refuses(swarm, 0, "The request makes no sense: text", "propose", "caf\uFFFD", "--until=1m");
             String id = swarm.ask(3, "roll out v2");
             refuses(swarm, 3, "The agent is no voter", "vote", id, "accept");
             refuses(swarm, 0, "The request makes no sense: the choices are: accept, reject", "vote", id, "maybe");
@@ -182,6 +184,104 @@ class VotingIT {
             refuses(swarm, 0, "The question has a result", "vote", id, "accept");
             assertTrue(swarm.done(0, "decisions").contains("cancelled"));
         }
+    }
+
+    @Test
+    void aChoiceIsShownAsAChoiceWhateverItsNameAndAnEndIsWithinAYear() throws Exception {
+        try (VotingSwarm swarm = new VotingSwarm(folder, 1)) {
+            swarm.found(1);
+            String id = swarm.done(0, "propose", "the order?", "--choice=cancelled", "--choice=sent", "--until=9999d");
+            Question asked =
+                    swarm.node(0).decisions().view().open().getFirst().asked().question();
+            swarm.done(0, "vote", id, "cancelled");
+
+            String said = swarm.done(0, "decisions", id, "--wait=60s");
+
+            assertTrue(said.startsWith("the order?: the choice \"cancelled\" ("), said);
+            assertTrue(asked.endMillis() < System.currentTimeMillis() + Question.OPEN_MILLIS_MAX + 1_000);
+        }
+    }
+
+    @Test
+    void choicesWithUnpairedSurrogatesAreRefused() throws Exception {
+        try (VotingSwarm swarm = new VotingSwarm(folder, 1)) {
+            swarm.found(1);
+
+            int status = swarm.post(0, "/v1/questions", """
+                {"text": "which?", "choices": ["\\ud800", "\\ud801"], "until": "1m"}""");
+
+            assertEquals(400, status);
+        }
+    }
+
+    @Test
+    void verifyRefusesFormerVotersOnceItIsGivenThePresentOnes() throws Exception {
+        try (VotingSwarm swarm = new VotingSwarm(folder, 2)) {
+            swarm.found(1);
+            String key = "--key=" + folder.resolve("authority.key");
+            Path first = folder.resolve("founding.epoch");
+            Path next = folder.resolve("next.epoch");
+            Path present = folder.resolve("present.voters");
+            Path before = certificate(swarm, 0, "before");
+            Path request = swarm.passport(1).resolveSibling("agent-1.request");
+            VotingSwarm.succeed("ca", "issue", "--voter", key, request.toString());
+            VotingSwarm.succeed(
+                    "ca",
+                    "found",
+                    key,
+                    "--after=" + first,
+                    "--out=" + next,
+                    swarm.passport(1).toString());
+            swarm.done(0, "found", next.toString());
+            swarm.await(() -> swarm.node(1).decisions().view().self() == 0);
+            swarm.done(1, "voters", "--out=" + present);
+            Path after = certificate(swarm, 1, "after");
+
+            assertEquals(0, verify(swarm, before, first).code());
+            assertEquals(0, verify(swarm, after, first).code(), "the authority named its voters later");
+            for (Path voters : List.of(next, present)) {
+                assertEquals(0, verify(swarm, after, voters).code());
+                Said said = verify(swarm, before, voters);
+                assertEquals(1, said.code());
+                assertTrue(said.out().startsWith("REFUSED: former voters signed it"), said.out());
+            }
+            assertEquals(2, verify(swarm, after, swarm.authorityFile()).code());
+        }
+    }
+
+    @Test
+    void foundSaysThatNewVotersWaitForAQuorumOfThePresentOnes() throws Exception {
+        try (VotingSwarm swarm = new VotingSwarm(folder, 2)) {
+            swarm.found(2);
+            swarm.kill(1);
+            Path next = folder.resolve("next.epoch");
+            String key = "--key=" + folder.resolve("authority.key");
+            String after = "--after=" + folder.resolve("founding.epoch");
+            VotingSwarm.succeed(
+                    "ca",
+                    "found",
+                    key,
+                    after,
+                    "--out=" + next,
+                    swarm.passport(0).toString());
+
+            String said = swarm.done(0, "found", next.toString());
+
+            assertTrue(said.contains("once a quorum of the present voters agrees"), said);
+        }
+    }
+
+    private Path certificate(VotingSwarm swarm, int voter, String text) throws InterruptedException {
+        String id = swarm.ask(voter, text);
+        Path file = folder.resolve(text + ".certificate");
+        swarm.done(voter, "vote", id, "accept");
+        swarm.done(voter, "decisions", id, "--wait=60s", "--out=" + file);
+        return file;
+    }
+
+    private static Said verify(VotingSwarm swarm, Path certificate, Path voters) {
+        return VotingSwarm.run(
+                "verify", certificate.toString(), "--authority=" + swarm.authorityFile(), "--voters=" + voters);
     }
 
     private static void refuses(VotingSwarm swarm, int agent, String why, String... words) {

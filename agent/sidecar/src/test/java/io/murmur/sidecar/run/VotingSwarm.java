@@ -12,8 +12,13 @@ import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.security.Keyring;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -206,6 +211,20 @@ final class VotingSwarm implements AutoCloseable {
         List<String> all = new ArrayList<>(List.of(words));
         all.add("--api=127.0.0.1:" + sidecar.api().bound().getPort());
         return run(all.toArray(String[]::new));
+    }
+
+    /** Posts a body to an agent's API, and returns the status of the response. */
+    int post(int agent, String path, String body) throws IOException, InterruptedException {
+        Sidecar sidecar = agents[agent];
+        assertNotNull(sidecar);
+        assertNotNull(sidecar.api());
+        URI uri = URI.create("http://127.0.0.1:" + sidecar.api().bound().getPort() + path);
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpRequest request = HttpRequest.newBuilder(uri)
+                    .POST(HttpRequest.BodyPublishers.ofString(body))
+                    .build();
+            return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        }
     }
 
     /** Runs a command that needs no agent. */
