@@ -3217,7 +3217,7 @@ components:
           description: "what voters choose from, 2 to 15; absent for `accept`, `reject` and `abstain`"
         until:
           type: string
-          description: "when the answers are counted at the latest: a time from now such as `10m`, or a moment such as ` 2027-01-31T12:00:00Z`"
+          description: "when the answers are counted at the latest: a time from now such as `10m`, or a moment such as ` 2027-01-31T12:00:00Z`. A question ends after 366 days at the latest"
     Certificate:
       description: All that a stranger needs to check a result.
       type: object
