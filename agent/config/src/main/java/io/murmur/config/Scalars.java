@@ -19,7 +19,7 @@ final class Scalars {
     /** @throws IllegalArgumentException unless the text is one of that type */
     static Object parse(Class<?> type, String text) {
         if (type == int.class) {
-            return Integer.parseInt(text.replace("_", ""));
+            return Integer.parseInt(text.replace("_", "").replaceFirst("\\.0+$", ""));
         }
         if (type == double.class) {
             double number = Double.parseDouble(text);

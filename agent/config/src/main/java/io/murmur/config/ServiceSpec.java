@@ -41,7 +41,7 @@ public record ServiceSpec(String name, String id, String address, int port, Tags
      */
     public static ServiceSpec read(String name, String text) throws ConfigException {
         Binder binder = new Binder();
-        ServiceSpec said = binder.bind(NONE, Yaml.read("the body", text), "");
+        ServiceSpec said = binder.bind(NONE, new YamlReader("the body").readJson(text), "");
         if (!binder.problems().isEmpty()) {
             throw new ConfigException(binder.problems());
         }

@@ -1,5 +1,7 @@
 package io.murmur.config;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -27,7 +29,20 @@ final class YamlReader {
     }
 
     Yaml read(String text) throws ConfigException {
-        try (YAMLParser parser = new YAMLFactory().createParser(text)) {
+        return read(new YAMLFactory(), "YAML", text);
+    }
+
+    /** Reads JSON. The YAML parser refuses some of it, such as tabs for indentation, but is still tried for what is not JSON. */
+    Yaml readJson(String text) throws ConfigException {
+        try {
+            return read(new JsonFactory(), "JSON", text);
+        } catch (ConfigException notJson) {
+            return read(new YAMLFactory(), "JSON", text);
+        }
+    }
+
+    private Yaml read(JsonFactory format, String name, String text) throws ConfigException {
+        try (JsonParser parser = format.createParser(text)) {
             JsonToken first = parser.nextToken();
             Yaml document = first == null ? null : value(parser, 0);
             for (JsonToken more = parser.nextToken(); more != null; more = parser.nextToken()) {
@@ -38,18 +53,18 @@ final class YamlReader {
             return document == null ? new Mapping(Map.of(), new Mark(file, 1, 1)) : document;
         } catch (JsonProcessingException e) {
             Mark at = e.getLocation() == null ? new Mark(file, 0, 0) : mark(e.getLocation());
-            throw new ConfigException(new ConfigProblem(at, "", "not YAML: " + cause(e.getOriginalMessage())));
+            throw new ConfigException(new ConfigProblem(at, "", "not " + name + ": " + cause(e.getOriginalMessage())));
         } catch (IOException e) {
             throw new IllegalStateException("a text can always be read", e);
         }
     }
 
-    private @Nullable Yaml value(YAMLParser parser, int depth) throws IOException, ConfigException {
+    private @Nullable Yaml value(JsonParser parser, int depth) throws IOException, ConfigException {
         Mark at = mark(parser.currentTokenLocation());
         if (depth > Yaml.DEPTH_MAX) {
             throw refused(parser, "nested too deeply");
         }
-        if (parser.isCurrentAlias()) {
+        if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
             String name = parser.getText();
             throw refused(parser, "*" + name + " is an alias, which is not read here: write the value of &" + name);
         }
@@ -61,7 +76,7 @@ final class YamlReader {
         };
     }
 
-    private Yaml mapping(YAMLParser parser, Mark at, int depth) throws IOException, ConfigException {
+    private Yaml mapping(JsonParser parser, Mark at, int depth) throws IOException, ConfigException {
         Map<String, Field> fields = new LinkedHashMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             Mark key = mark(parser.currentTokenLocation());
@@ -74,7 +89,7 @@ final class YamlReader {
         return new Mapping(fields, at);
     }
 
-    private Yaml sequence(YAMLParser parser, Mark at, int depth) throws IOException, ConfigException {
+    private Yaml sequence(JsonParser parser, Mark at, int depth) throws IOException, ConfigException {
         List<Yaml> items = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             Yaml item = value(parser, depth + 1);
@@ -83,7 +98,7 @@ final class YamlReader {
         return new Sequence(items, at);
     }
 
-    private ConfigException refused(YAMLParser parser, String why) {
+    private ConfigException refused(JsonParser parser, String why) {
         return new ConfigException(new ConfigProblem(mark(parser.currentTokenLocation()), "", why));
     }
 
