@@ -93,6 +93,8 @@ class TrustIT {
         MurmurClient configured = MurmurClient.of(
                 Map.of("MURMUR_API", address, "MURMUR_CA", authorities.toString(), "MURMUR_TOKEN", "t"));
         assertTrue(configured.awaitReady(patience).isReady());
+        Path marked = Files.writeString(folder.resolve("marked.pem"), "\uFEFF" + Files.readString(authorities));
+        assertTrue(client.withAuthorities(marked).awaitReady(patience).isReady());
         MurmurException stranger = assertThrows(AgentUnreachableException.class, MurmurClient.at(address)::health);
         assertTrue(String.valueOf(stranger.getMessage()).startsWith("no safe connection"), stranger.getMessage());
 

@@ -25,8 +25,9 @@ class ServiceKnobsTest {
         ServiceSpec web = ServiceSpec.read("web", "{\n\t\"port\": 80.0,\n\t\"tags\": {\"path\": \"a\\/b\"}\n}");
         assertEquals(80, web.port());
         assertEquals(Map.of("path", "a/b"), web.tags().values());
-        String cutOff = String.valueOf(assertThrows(ConfigException.class, () -> ServiceSpec.read("web", "{\"port\": 80"))
-                .getMessage());
+        String cutOff =
+                String.valueOf(assertThrows(ConfigException.class, () -> ServiceSpec.read("web", "{\"port\": 80"))
+                        .getMessage());
         assertTrue(cutOff.startsWith("the body:1:12: not JSON: "), cutOff);
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.access;
 
+import io.murmur.config.TextFile;
 import io.murmur.sidecar.security.SecretFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -134,7 +135,7 @@ public final class PemFiles {
 
     private static byte[] bytes(Path file) throws IOException {
         try {
-            return Files.readAllBytes(file);
+            return TextFile.normalize(Files.readAllBytes(file));
         } catch (AccessDeniedException e) {
             throw new IOException("this user may not read " + file, e);
         } catch (NoSuchFileException e) {

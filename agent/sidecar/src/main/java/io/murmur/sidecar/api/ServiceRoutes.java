@@ -7,8 +7,10 @@ import static io.murmur.sidecar.api.ProblemKind.SERVICES;
 import static io.murmur.sidecar.api.ProblemKind.WATCHERS;
 
 import io.murmur.config.ConfigException;
+import io.murmur.config.EncodingException;
 import io.murmur.config.HostPort;
 import io.murmur.config.ServiceSpec;
+import io.murmur.config.TextFile;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.sidecar.api.Parameter.Choice;
 import io.murmur.sidecar.api.Parameter.Range;
@@ -198,7 +200,9 @@ record ServiceRoutes(Node node, Services services, Entries entries) {
 
     private static ServiceSpec read(ApiRequest request) throws Refused {
         try {
-            return ServiceSpec.read(name(request), new String(request.body(), StandardCharsets.UTF_8));
+            return ServiceSpec.read(name(request), TextFile.decode(request.body()));
+        } catch (EncodingException e) {
+            throw new Refused(Problem.badRequest(e.about("the body")));
         } catch (ConfigException | IllegalArgumentException e) {
             throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
         }

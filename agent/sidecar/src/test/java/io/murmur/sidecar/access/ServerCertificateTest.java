@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
 import io.netty.handler.ssl.SslContext;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -54,6 +55,15 @@ class ServerCertificateTest {
         shown.look();
         assertEquals("", trouble());
         assertNotSame(before, shown.context());
+    }
+
+    @Test
+    void aByteOrderMarkBeforePemIsSkipped() throws Exception {
+        Minted files = Minted.of(folder, "marked", "EC", "-1d", 90);
+        var plain = PemFiles.pair(files.certificate(), files.key());
+        Files.writeString(files.certificate(), "\uFEFF" + Files.readString(files.certificate()));
+        Files.writeString(files.key(), Files.readString(files.key()), StandardCharsets.UTF_16);
+        assertEquals(plain, PemFiles.pair(files.certificate(), files.key()));
     }
 
     @Test
