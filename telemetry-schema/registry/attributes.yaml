@@ -400,5 +400,5 @@ attributes:
         - {id: other_ledger, value: other_ledger, brief: "An agent of the swarm belongs to another ledger.", stability: development}
         - {id: no_leader, value: no_leader, brief: "A shard has no leader that the agent can reach.", stability: development}
         - {id: degraded, value: degraded, brief: "A member of a shard does not answer its leader, or stays behind.", stability: development}
-        - {id: storage, value: storage, brief: "A replica cannot write to its disk.", stability: development}
+        - {id: storage, value: storage, brief: "A replica cannot write to its disk, or has damaged files.", stability: development}
         - {id: nearly_full, value: nearly_full, brief: "A shard holds nine tenths of what it may, or outgrows the heap.", stability: development}

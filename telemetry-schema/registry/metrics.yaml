@@ -735,6 +735,17 @@ metrics:
     attributes:
       - ref: murmur.ledger.shard
         requirement_level: required
+  - name: murmur.ledger.repairs
+    stability: development
+    requirement_level: recommended
+    brief: "Number of defects that the replica found in its files."
+    instrument: counter
+    unit: "{defect}"
+    annotations: {code_generation: {metric_value_type: int}, murmur: {basic: {by: [murmur.ledger.shard]}}}
+    entity_associations: [murmur.agent]
+    attributes:
+      - ref: murmur.ledger.shard
+        requirement_level: required
   - name: murmur.ledger.commit.duration
     stability: development
     requirement_level: recommended

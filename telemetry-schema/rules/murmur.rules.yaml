@@ -209,8 +209,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A replica of the ledger at agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot write to its disk."
-          description: "Make room in `store.dataDir`, or mend the disk. The replica tries again by itself."
+          summary: "A replica of the ledger at agent {{ or $labels.murmur_agent_name $labels.instance }} (zone {{ $labels.murmur_agent_zone }}, swarm {{ $labels.murmur_swarm_name }}) cannot write to its disk, or has damaged files."
+          description: "`./murmur ledger status` there says why. Make room in `store.dataDir`, or start the other members so that the replica can heal. Keep its files."
       - alert: MurmurLedgerLacksMember
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_ledger_troubles{murmur_ledger_cause=\"degraded\"}) > 0"
         for: 5m

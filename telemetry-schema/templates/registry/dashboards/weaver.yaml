@@ -393,6 +393,11 @@ params:
               width: 8
               nothing: No ledger known
               queries: [{expr: 'sum by (murmur.swarm.name, murmur.ledger.shard) (increase(murmur.ledger.moves{AGENTS}NOW))', legend: "shard {{murmur_ledger_shard}}"}]
+            - title: Defects found in files
+              kind: timeseries
+              width: 8
+              nothing: No ledger known
+              queries: [{expr: 'sum by (murmur.swarm.name, murmur.ledger.shard) (increase(murmur.ledger.repairs{AGENTS}NOW))', legend: "shard {{murmur_ledger_shard}}"}]
             - title: Sessions
               kind: timeseries
               width: 8

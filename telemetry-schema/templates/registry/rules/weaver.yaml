@@ -255,8 +255,8 @@ params:
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="storage"}) > 0
       for: 1m
       severity: critical
-      summary: "A replica of the ledger at agent AGENT cannot write to its disk."
-      description: "Make room in `store.dataDir`, or mend the disk. The replica tries again by itself."
+      summary: "A replica of the ledger at agent AGENT cannot write to its disk, or has damaged files."
+      description: "`./murmur ledger status` there says why. Make room in `store.dataDir`, or start the other members so that the replica can heal. Keep its files."
 
     - alert: MurmurLedgerLacksMember
       expr: max by (AGENT) (murmur.ledger.troubles{murmur.ledger.cause="degraded"}) > 0

@@ -712,7 +712,7 @@ public final class MurmurAttributes {
         NO_LEADER("no_leader"),
         /** A member of a shard does not answer its leader, or stays behind. */
         DEGRADED("degraded"),
-        /** A replica cannot write to its disk. */
+        /** A replica cannot write to its disk, or has damaged files. */
         STORAGE("storage"),
         /** A shard holds nine tenths of what it may, or outgrows the heap. */
         NEARLY_FULL("nearly_full");

@@ -608,6 +608,17 @@ public final class MurmurMetrics {
             List.of("murmur.agent"),
             List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
 
+    /** Number of defects that the replica found in its files. */
+    public static final Signal.Metric LEDGER_REPAIRS = new Signal.Metric(
+            "murmur.ledger.repairs",
+            Instrument.COUNTER,
+            false,
+            "{defect}",
+            "Number of defects that the replica found in its files.",
+            Stability.DEVELOPMENT,
+            List.of("murmur.agent"),
+            List.of(new Use(MurmurAttributes.Declared.LEDGER_SHARD, Requirement.REQUIRED)));
+
     /** Duration of requests to the ledger at the agent that was asked, except those that take a lock. */
     public static final Signal.Metric LEDGER_REQUEST_DURATION = new Signal.Metric(
             "murmur.ledger.request.duration",
@@ -1224,6 +1235,7 @@ public final class MurmurMetrics {
             LEDGER_LEADER_CHANGES,
             LEDGER_MOVES,
             LEDGER_OPEN_TRANSACTIONS,
+            LEDGER_REPAIRS,
             LEDGER_REQUEST_DURATION,
             LEDGER_SESSIONS,
             LEDGER_SNAPSHOT_SIZE,
@@ -1300,6 +1312,7 @@ public final class MurmurMetrics {
             Map.entry("murmur.ledger.leader_changes", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
             Map.entry("murmur.ledger.moves", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
             Map.entry("murmur.ledger.open_transactions", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
+            Map.entry("murmur.ledger.repairs", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
             Map.entry("murmur.ledger.request.duration", new Basic(List.of("error.type"), List.of(), List.of(0.001d, 0.0025d, 0.005d, 0.01d, 0.025d, 0.1d, 0.25d, 1d, 5d))),
             Map.entry("murmur.ledger.sessions", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
             Map.entry("murmur.ledger.snapshot.size", new Basic(List.of("murmur.ledger.shard"), List.of(), List.of())),
@@ -1592,6 +1605,11 @@ public final class MurmurMetrics {
     /** Number of transactions across shards that have not ended at the replica. Unit: {@code {transaction}}. */
     public static LongGaugeBuilder ledgerOpenTransactions(Meter meter) {
         return meter.gaugeBuilder(LEDGER_OPEN_TRANSACTIONS.name()).ofLongs().setUnit(LEDGER_OPEN_TRANSACTIONS.unit()).setDescription(LEDGER_OPEN_TRANSACTIONS.brief());
+    }
+
+    /** Number of defects that the replica found in its files. Unit: {@code {defect}}. */
+    public static LongCounterBuilder ledgerRepairs(Meter meter) {
+        return meter.counterBuilder(LEDGER_REPAIRS.name()).setUnit(LEDGER_REPAIRS.unit()).setDescription(LEDGER_REPAIRS.brief());
     }
 
     /** Duration of requests to the ledger at the agent that was asked, except those that take a lock. Unit: {@code s}. */

@@ -35,6 +35,7 @@ public final class LedgerSignals {
     private final DoubleHistogram commits;
     private final LongCounter leaders;
     private final LongCounter moves;
+    private final LongCounter repairs;
 
     /**
      * Work on an entry of a shard's log, which has just ended.
@@ -62,6 +63,7 @@ public final class LedgerSignals {
                 .build();
         leaders = MurmurMetrics.ledgerLeaderChanges(meter).build();
         moves = MurmurMetrics.ledgerMoves(meter).build();
+        repairs = MurmurMetrics.ledgerRepairs(meter).build();
     }
 
     static Attributes of(int shard) {
@@ -90,11 +92,17 @@ public final class LedgerSignals {
     public void leaderChanged(int shard) {
         leaders.add(1, of(shard));
         moves.add(0, of(shard)); // an increase needs a point before the first move
+        repairs.add(0, of(shard));
     }
 
     /** Notes that the leader has given a replica to another agent. */
     public void moved(int shard) {
         moves.add(1, of(shard));
+    }
+
+    /** Notes that a replica has found a defect in its files. */
+    public void repaired(int shard) {
+        repairs.add(1, of(shard));
     }
 
     /** Notes that the leader has replicated an entry. */

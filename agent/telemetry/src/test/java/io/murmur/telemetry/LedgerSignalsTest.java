@@ -26,6 +26,7 @@ class LedgerSignalsTest {
         signals.requested(1_000, "unavailable");
         signals.leaderChanged(2);
         signals.moved(2);
+        signals.repaired(2);
         signals.committed(work);
         signals.applied(work);
         var replica = new LedgerGauges.OfReplica(2, true, 3, 70, 69, 1_000, 900, 1, 0);

@@ -30,6 +30,12 @@ public sealed interface LedgerEvent {
     /** The leader here has ended a transaction that its agent left open. */
     record Recovered(int shard, boolean committed) implements LedgerEvent {}
 
+    /** A replica here has found a defect in its files, and goes on without what it lost. The message is one line. */
+    record Repaired(int shard, String message) implements LedgerEvent {}
+
+    /** A replica here has received again the acknowledged entries that it had lost. */
+    record Healed(int shard) implements LedgerEvent {}
+
     /** The leader here has a new root for the gossiped state. A shard has about one a second while its keys change. */
     record Rooted(LedgerRoot root) implements LedgerEvent {}
 

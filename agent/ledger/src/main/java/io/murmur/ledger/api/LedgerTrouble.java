@@ -18,7 +18,7 @@ public record LedgerTrouble(Cause cause, int shard, String message) {
         NO_LEADER,
         /** A member of a shard does not answer or has not caught up, or a move failed. */
         DEGRADED,
-        /** A replica here has stopped or cannot write, as on a full disk. It is tried again. */
+        /** A replica here has stopped or cannot write, as on a full disk, or has lost entries. It is tried again. */
         STORAGE,
         /** A shard holds nine tenths of what it may, or outgrows the heap. */
         NEARLY_FULL

@@ -2,6 +2,7 @@ package io.murmur.ledger.format;
 
 import static java.util.Objects.requireNonNull;
 
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -9,10 +10,12 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
@@ -49,6 +52,36 @@ public final class FramedFiles {
         } catch (EOFException | IllegalArgumentException _) {
             throw new IOException(file + " is damaged, or of a newer release");
         }
+    }
+
+    /** Returns whether a file exists and has all its frames. It does not decode them, so any release may have written it. */
+    public static boolean isIntact(Path file) throws IOException {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
+            long size = Files.size(file);
+            byte[] frame;
+            do {
+                frame = readFrame(in, size);
+            } while (frame.length > 0);
+            return in.read() < 0;
+        } catch (NoSuchFileException | EOFException | IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    /** Returns the value in the first frame of a file, unless the file is missing or that frame is damaged. */
+    public static <T> Optional<T> readFirst(Path file, RecordFormat<T> format) throws IOException {
+        try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
+            return Optional.of(format.decode(readFrame(in, Files.size(file))));
+        } catch (NoSuchFileException | EOFException | IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns an encoded value as one frame. */
+    public static byte[] frame(byte[] value) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        writeFrame(out, value);
+        return out.toByteArray();
     }
 
     /** Gives a written file its final name, for good. */

@@ -83,6 +83,8 @@ final class ReplicaSlot {
         ShardReplica running = replica;
         boolean joining = running != null && running.group().part() == LedgerStatus.Part.JOINING;
         reportStandstill(joining);
+        Optional<String> damage = replica().flatMap(ShardReplica::damage);
+        node.troubles().set("damage", damage.isPresent(), shard, LedgerTrouble.Cause.STORAGE, damage.orElse(""));
         if (running == null || running.group().leader().isPresent() || joining) {
             ledNanos = System.nanoTime();
         }

@@ -1,14 +1,20 @@
 package io.murmur.ledger.raft;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.StreamSupport;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +29,11 @@ final class PromptAppender extends GrpcLogAppender {
 
     PromptAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
         super(server, leader, follower);
+    }
+
+    @Override
+    public GrpcServicesImpl getServerRpc() {
+        return CandidateGate.unwrap(getServer().getRaftServer().getServerRpc());
     }
 
     @Override
@@ -42,7 +53,11 @@ final class PromptAppender extends GrpcLogAppender {
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat)
             throws RaftLogIOException {
-        AppendEntriesRequestProto request = super.newAppendEntriesRequest(call, heartbeat);
+        AppendEntriesRequestProto request = readRequest(call, heartbeat);
+        if (request != null) {
+            // The leader's own copy has counted towards the commit index that the follower learns now.
+            ShardMachine.of(getServer()).guard().acknowledge(request.getLeaderCommit());
+        }
         if (request != null && request.getEntriesCount() == 0 && !hasPendingDataRequests()) {
             long last = getRaftLog().getNextIndex() - 1;
             if (getFollower().getMatchIndex() < last && getRaftLog().getLastCommittedIndex() < last) {
@@ -50,6 +65,61 @@ final class PromptAppender extends GrpcLogAppender {
             }
         }
         return request;
+    }
+
+    private @Nullable AppendEntriesRequestProto readRequest(long call, boolean heartbeat) throws RaftLogIOException {
+        try {
+            return super.newAppendEntriesRequest(call, heartbeat);
+        } catch (RaftLogIOException e) {
+            // An entry that a snapshot has just replaced is no damage.
+            long first = getRaftLog().getStartIndex();
+            if (isRunning() && first >= 0 && first <= getFollower().getNextIndex()) {
+                ShardMachine.of(getServer()).guard().fail("its log cannot be read: " + RaftHost.describe(e));
+            }
+            throw e;
+        }
+    }
+
+    /** Ratis assumes that a follower keeps what it has acknowledged, and would not send it again. */
+    @Override
+    protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+        boolean lacksEntries = requestFirstIndex < 0 || replyNextIndex < requestFirstIndex;
+        if (lacksEntries && replyNextIndex <= getFollower().getMatchIndex()) {
+            // This is the only way to lower the match index.
+            getFollower().setSnapshotIndex(replyNextIndex - 1);
+        }
+        return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+    }
+
+    /** Checks the snapshot before its last chunk, for which the follower gives up its own state. */
+    @Override
+    public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
+        if (snapshot.getFiles().stream()
+                .anyMatch(file -> file.getPath().toFile().length() != file.getFileSize())) {
+            requireIntactSnapshot();
+        }
+        Iterable<InstallSnapshotRequestProto> chunks = super.newInstallSnapshotRequests(id, snapshot);
+        return () -> StreamSupport.stream(chunks.spliterator(), false)
+                .peek(chunk -> {
+                    if (chunk.getSnapshotChunk().getDone()) {
+                        requireIntactSnapshot();
+                    }
+                })
+                .iterator();
+    }
+
+    private void requireIntactSnapshot() {
+        ShardMachine machine = ShardMachine.of(getServer());
+        try {
+            if (machine.getStateMachineStorage().isDamaged()) {
+                throw new IOException("it is missing or damaged");
+            }
+        } catch (IOException e) {
+            if (isRunning()) {
+                machine.guard().fail("its snapshot cannot be read: " + RaftHost.describe(e));
+            }
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A signal for one thread, which stays until that thread waits. */

@@ -2,16 +2,22 @@ package io.murmur.ledger.raft;
 
 import io.murmur.ledger.link.GuardedListener;
 import io.murmur.ledger.link.PeerLinks;
+import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -21,7 +27,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Keeps from Ratis the messages that it must not answer.
+ * Keeps from Ratis the messages that it must not answer, and records what its replies promise.
  *
  * <p>Ratis does not check whom a message is for. An agent with a new disk at an old address would acknowledge entries
  * in the name of its old self, and count twice. Ratis's own services for clients and administrators are closed.
@@ -50,26 +56,60 @@ final class RaftGate implements ServerInterceptor {
         }
         return new GuardedListener<>(
                 call,
-                next.startCall(withPlainVotes(call), headers),
+                next.startCall(withRecordedReplies(call), headers),
                 Status.FAILED_PRECONDITION.withDescription("no such member here"),
                 message -> admits(message) ? withoutRepeatedMembers(message) : null);
     }
 
-    /**
-     * Ratis takes an empty log for a lost disk, and does not count its vote. Here such a voter is a founder that has
-     * missed the first entry, and the quorum may need it. A vote that does not name its log is counted.
-     */
-    private static <Q, A> ServerCall<Q, A> withPlainVotes(ServerCall<Q, A> call) {
+    private <Q, A> ServerCall<Q, A> withRecordedReplies(ServerCall<Q, A> call) {
         return new SimpleForwardingServerCall<>(call) {
             @Override
-            @SuppressWarnings("unchecked") // the copy has the class of the original
             public void sendMessage(A reply) {
-                super.sendMessage(
-                        reply instanceof RequestVoteReplyProto vote
-                                ? (A) vote.toBuilder().clearLastEntry().build()
-                                : reply);
+                if (recorded(reply)) {
+                    super.sendMessage(withoutEmptyLog(reply));
+                }
             }
         };
+    }
+
+    /** Records the vote or the acknowledgement in a reply. Returns false if that fails, and the reply must not leave. */
+    private boolean recorded(Object reply) {
+        return switch (reply) {
+            case RequestVoteReplyProto vote -> recorded(vote.getServerReply(), ReplicaGuard::recordVote);
+            case AppendEntriesReplyProto append
+            when append.getResult() == AppendResult.SUCCESS ->
+                recorded(
+                        append.getServerReply(),
+                        guard -> guard.acknowledge(Math.max(append.getMatchIndex(), append.getFollowerCommit())));
+            default -> true;
+        };
+    }
+
+    private boolean recorded(RaftRpcReplyProto header, Consumer<ReplicaGuard> record) {
+        ShardMachine machine =
+                machines.get(RaftGroupId.valueOf(header.getRaftGroupId().getId()));
+        if (machine == null) {
+            return false;
+        }
+        try {
+            record.accept(machine.guard());
+            return true;
+        } catch (UncheckedIOException _) {
+            return false;
+        }
+    }
+
+    /**
+     * Ratis takes an empty log for a lost disk, and does not count its vote. Here such a voter is a founder that has
+     * missed the first entry, or one whose {@link ReplicaGuard} knows what it has lost, and the quorum may need it. A
+     * vote that does not name its log is counted.
+     */
+    @SuppressWarnings("unchecked") // the copy has the class of the original
+    private static <A> A withoutEmptyLog(A reply) {
+        return reply instanceof RequestVoteReplyProto vote
+                        && vote.getLastEntry().getTerm() == 0
+                ? (A) vote.toBuilder().clearLastEntry().build()
+                : reply;
     }
 
     /** Each chunk of a snapshot names the members, and Ratis syncs them each time. The first and the last are enough. */
@@ -87,20 +127,33 @@ final class RaftGate implements ServerInterceptor {
     boolean admits(Object message) {
         return switch (message) {
             case AppendEntriesRequestProto append ->
-                reaches(append.getServerRequest(), machine -> machine.seat().mayFollow(append.getLeaderTerm()));
+                reaches(append.getServerRequest(), machine -> follows(machine, append));
             // Ratis would miss a snapshot that arrives while it loads another.
             case InstallSnapshotRequestProto install ->
                 reaches(
                         install.getServerRequest(),
                         machine -> machine.seat().mayFollow(install.getLeaderTerm()) && !machine.isLoading());
             case RequestVoteRequestProto vote -> {
-                var last = vote.getCandidateLastEntry();
+                TermIndex last = TermIndex.valueOf(vote.getCandidateLastEntry());
                 yield reaches(
-                        vote.getServerRequest(), machine -> machine.seat().mayVoteFor(last.getTerm(), last.getIndex()));
+                        vote.getServerRequest(),
+                        machine -> machine.seat().mayVoteFor(last.getTerm(), last.getIndex())
+                                && machine.guard().mayVoteFor(last));
             }
-            case StartLeaderElectionRequestProto start -> reaches(start.getServerRequest(), _ -> true);
+            case StartLeaderElectionRequestProto start ->
+                reaches(
+                        start.getServerRequest(),
+                        machine -> machine.guard().loss().isEmpty());
             default -> false;
         };
+    }
+
+    private static boolean follows(ShardMachine machine, AppendEntriesRequestProto append) {
+        if (!machine.seat().mayFollow(append.getLeaderTerm())) {
+            return false;
+        }
+        machine.guard().observe(append);
+        return true;
     }
 
     /** After a failed write, Ratis would acknowledge entries that only its cache holds. */

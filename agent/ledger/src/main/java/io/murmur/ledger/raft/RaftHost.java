@@ -26,7 +26,6 @@ import java.util.function.UnaryOperator;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.ClientId;
@@ -100,19 +99,24 @@ public final class RaftHost implements AutoCloseable {
             throws IOException {
         RaftGroupId id = groupId(charter, seat.shard());
         Path folder = folder(settings.directory(), charter, seat.shard());
-        CrashRepair.repair(folder);
-        ShardMachine machine =
-                new ShardMachine(seat, folder, pieces -> new ShardState(own, charter.shardBytesMax(), pieces), events);
-        machines.put(id, machine);
+        boolean sole = charter.members().get(seat.shard()).size() == 1;
+        ReplicaGuard guard = new ReplicaGuard(folder, server.getId().toString(), seat, sole, events);
+        ShardMachine machine = new ShardMachine(
+                seat, folder, guard, pieces -> new ShardState(own, charter.shardBytesMax(), pieces), events);
         // The first members only count until the log names any.
         List<LedgerPeer> first = seat.term() == 0 ? charter.members().get(seat.shard()) : List.of();
         RaftGroup group = RaftGroup.valueOf(id, ShardGroup.toRatis(first));
         try {
+            guard.open();
+            machines.put(id, machine);
             require(server.groupManagement(
                     GroupManagementRequest.newAdd(ClientId.randomId(), server.getId(), 0, group, false)));
-            return new ShardReplica(server.getDivision(id), machine, charter, events);
+            RaftServer.Division division = server.getDivision(id);
+            Thread.startVirtualThread(() -> guard.survey().run(division));
+            return new ShardReplica(division, machine, charter, events);
         } catch (IOException | RuntimeException e) {
             machines.remove(id);
+            guard.close();
             machine.unlock();
             throw new IOException(e);
         }
@@ -121,16 +125,19 @@ public final class RaftHost implements AutoCloseable {
     /** Stops a replica and keeps its folder. */
     public void stop(Charter charter, int shard) throws IOException {
         RaftGroupId id = groupId(charter, shard);
-        if (machines.remove(id) != null) {
-            require(server.groupManagement(
-                    GroupManagementRequest.newRemove(ClientId.randomId(), server.getId(), 0, id, false, false)));
+        ShardMachine machine = machines.remove(id);
+        if (machine != null) {
+            try (ReplicaGuard _ = machine.guard()) {
+                require(server.groupManagement(
+                        GroupManagementRequest.newRemove(ClientId.randomId(), server.getId(), 0, id, false, false)));
+            }
         }
         CrashRepair.dropDrafts(folder(settings.directory(), charter, shard));
     }
 
     /** Makes Raft connect to the address that a function returns for a member. Call it once, before a replica opens. */
     public RaftRedirects redirect(UnaryOperator<LedgerPeer> locate) {
-        return new RaftRedirects(((GrpcServicesImpl) server.getServerRpc()).getProxies(), locate);
+        return new RaftRedirects(CandidateGate.unwrap(server.getServerRpc()).getProxies(), locate);
     }
 
     /** Returns whether Raft's connection to a member works. It asks for a vote in no group, which the gate refuses. */
@@ -166,6 +173,9 @@ public final class RaftHost implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
+        for (ShardMachine machine : machines.values()) {
+            machine.guard().close();
+        }
     }
 
     public static Path folder(Path directory, Charter charter, int shard) {

@@ -28,12 +28,13 @@ public final class RaftTransport implements RpcType {
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
                 SwarmTls tls = parameters.getNonNull(TLS, SwarmTls.class);
-                return GrpcServicesImpl.newBuilder()
+                GrpcServicesImpl transport = GrpcServicesImpl.newBuilder()
                         .setServer(server)
                         .setCustomizer(GrpcConfigKeys.Server.servicesCustomizer(parameters))
                         .setServerSslContextForServer(tls.forServer())
                         .setServerSslContextForClient(tls.forClient())
                         .build();
+                return CandidateGate.wrap(server, transport);
             }
 
             @Override

@@ -27,11 +27,9 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -50,6 +48,7 @@ final class ShardMachine extends BaseStateMachine {
     private final Map<Long, CompletableFuture<Outcome>> awaited = new ConcurrentHashMap<>();
     private final AtomicLong toldTerm = new AtomicLong();
     private final ShardSeat seat;
+    private final ReplicaGuard guard;
     private volatile @Nullable String failure;
     private volatile @Nullable RaftStorage storage;
     private volatile boolean loading;
@@ -67,9 +66,11 @@ final class ShardMachine extends BaseStateMachine {
     ShardMachine(
             ShardSeat seat,
             Path folder,
+            ReplicaGuard guard,
             Function<List<SnapshotPiece>, ShardState> restore,
             Consumer<LedgerEvent> events) {
         this.seat = seat;
+        this.guard = guard;
         this.restore = restore;
         this.events = events;
         this.snapshots = new ShardSnapshots(folder);
@@ -77,11 +78,16 @@ final class ShardMachine extends BaseStateMachine {
         this.sizes = state.sizes();
     }
 
+    static ShardMachine of(RaftServer.Division division) {
+        return (ShardMachine) division.getStateMachine();
+    }
+
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
         this.storage = storage;
         term = server.getDivision(group).getInfo()::getCurrentTerm;
+        guard.attach(server.getDivision(group));
         load();
     }
 
@@ -98,6 +104,7 @@ final class ShardMachine extends BaseStateMachine {
 
     private void apply(LogEntryProto entry) {
         long began = System.nanoTime();
+        guard.acknowledge(entry);
         byte[] bytes = entry.getStateMachineLogEntry().getLogData().toByteArray();
         LogBatch batch = LogBatch.FORMAT.decode(bytes);
         List<List<ShardAnswer>> answers = advance(batch, entry, bytes.length);
@@ -197,6 +204,7 @@ final class ShardMachine extends BaseStateMachine {
         long began = System.nanoTime();
         load();
         snapshots.endInstall();
+        guard.acknowledge(getLastAppliedTermIndex());
         events.accept(new LedgerEvent.SnapshotInstalled(
                 seat.shard(), snapshots.index(), snapshots.bytes(), System.nanoTime() - began));
         loading = false;
@@ -231,7 +239,17 @@ final class ShardMachine extends BaseStateMachine {
     }
 
     @Override
+    public CompletableFuture<Void> truncate(long index) {
+        guard.truncate(index);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
+        guard.recordVote();
+        if (member.getPeerId().equals(leader)) {
+            guard.survey().finish();
+        }
         // Ratis tells the same leader again after each pre-vote that failed.
         long now = term.getAsLong();
         if (leader != null && toldTerm.getAndSet(now) != now) {
@@ -239,15 +257,9 @@ final class ShardMachine extends BaseStateMachine {
         }
     }
 
-    /** Ratis only logs a failure to record the members. Once the log is compacted, a restart would find older ones. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
-        if (storage instanceof RaftStorageImpl files) {
-            RaftConfiguration recorded = files.readRaftConfiguration();
-            if (recorded == null || recorded.getLogEntryIndex() < index) {
-                failure = "its list of members cannot be written";
-            }
-        }
+        guard.recordMembers(index);
     }
 
     /** Unlocks the folder, which Ratis keeps locked after a failed start. */
@@ -266,11 +278,15 @@ final class ShardMachine extends BaseStateMachine {
         return seat;
     }
 
+    ReplicaGuard guard() {
+        return guard;
+    }
+
     boolean isLoading() {
         return loading;
     }
 
     Optional<String> failure() {
-        return Optional.ofNullable(failure);
+        return Optional.ofNullable(failure).or(guard::failure);
     }
 }

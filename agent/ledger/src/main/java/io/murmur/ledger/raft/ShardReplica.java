@@ -112,6 +112,7 @@ public final class ShardReplica {
     /** Takes a snapshot if the log has this many entries, or outweighs the last one. The shard goes on meanwhile. */
     public void compact(int entries) throws IOException {
         synchronized (compacting) {
+            machine.guard().syncMark();
             machine.getStateMachineStorage().dropBrokenTransfers();
             takeSnapshot(
                     entries,
@@ -150,6 +151,11 @@ public final class ShardReplica {
     /** Returns why this replica cannot go on, if it cannot. */
     public Optional<String> failure() {
         return machine.failure();
+    }
+
+    /** Returns what this replica has lost from its disk, until a leader has sent it again. */
+    public Optional<String> damage() {
+        return machine.guard().loss();
     }
 
     /** Returns whether Ratis has closed this replica, as it does with one that is no member any more. */

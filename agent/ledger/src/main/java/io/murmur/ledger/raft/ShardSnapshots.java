@@ -33,20 +33,37 @@ final class ShardSnapshots implements StateMachineStorage {
         this.published = folder.resolve("sm");
     }
 
+    /** Returns the snapshots in a replica's folder. Only a crash leaves more than one. */
+    static List<SingleFileSnapshotInfo> newestFirst(Path folder) throws IOException {
+        return FramedFiles.list(folder.resolve("sm"), "snapshot.").stream()
+                .filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
+                        .matcher(file.toFile().getName())
+                        .matches())
+                .map(ShardSnapshots::describe)
+                .sorted(Comparator.comparingLong(SingleFileSnapshotInfo::getIndex)
+                        .reversed())
+                .toList();
+    }
+
     /** Reads the newest snapshot. Returns no pieces if there is none. */
     synchronized List<SnapshotPiece> load() throws IOException {
         Files.createDirectories(published);
         FramedFiles.force(folder);
         installing = false;
-        SingleFileSnapshotInfo newest = FramedFiles.list(published, "snapshot.").stream()
-                .filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
-                        .matcher(file.toFile().getName())
-                        .matches())
-                .map(ShardSnapshots::describe)
-                .max(Comparator.comparingLong(SingleFileSnapshotInfo::getIndex))
-                .orElse(null);
+        SingleFileSnapshotInfo newest = newestFirst(folder).stream().findFirst().orElse(null);
         latest = newest;
         return newest == null ? List.of() : FramedFiles.read(newest.getFile().getPath(), SnapshotPiece.FORMAT);
+    }
+
+    /** Returns whether the snapshot was damaged or deleted while the replica ran. */
+    boolean isDamaged() throws IOException {
+        SingleFileSnapshotInfo checked = latest;
+        if (checked == null || FramedFiles.isIntact(checked.getFile().getPath())) {
+            return false;
+        }
+        synchronized (this) {
+            return !installing && checked.getIndex() == index();
+        }
     }
 
     void draft(TermIndex at, List<SnapshotPiece> pieces) throws IOException {

@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
@@ -41,6 +42,10 @@ import java.util.logging.Logger;
 public final class LedgerCluster implements AutoCloseable {
     static final Bytes SECRET = text("the key of the swarm");
     private static final Logger RATIS = Logger.getLogger("org.apache.ratis");
+
+    /** Ports are given out in turn, so that no cluster takes the port of another's stopped agent. */
+    private static final AtomicInteger NEXT_PORT =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(20_000));
 
     final Queue<LedgerEvent> events = new ConcurrentLinkedQueue<>();
     final Map<String, List<Bytes>> secrets = new ConcurrentHashMap<>();
@@ -72,7 +77,7 @@ public final class LedgerCluster implements AutoCloseable {
 
     /** Returns a port below those that the system gives to connections, so that it stays free during a restart. */
     public static int freePort() {
-        int port = ThreadLocalRandom.current().nextInt(10_000, 30_000);
+        int port = 10_000 + NEXT_PORT.getAndIncrement() % 20_000;
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             return port;
         } catch (IOException _) {

@@ -24,7 +24,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.util.FileUtils;
@@ -181,31 +180,6 @@ class LedgerMembersIT {
             cluster.start("c");
             count(cluster.at("c"), 1);
             assertEquals(text("2"), cluster.at("c").get("n").join().value());
-        }
-    }
-
-    @Test
-    @Tag("campaign")
-    void aDamagedSnapshotStopsOnlyItsReplica(@TempDir Path folder) throws IOException {
-        try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
-            cluster.start("a", "b", "c");
-            count(cluster.at("c"), 60);
-            cluster.await(
-                    "a snapshot", () -> cluster.status("c").shards().getFirst().snapshotBytes() > 0);
-            cluster.stop("c");
-            Path snapshot = FramedFiles.list(
-                            FramedFiles.list(folder.resolve("c/shards"), "")
-                                    .getFirst()
-                                    .resolve("sm"),
-                            "")
-                    .getFirst();
-            byte[] whole = Files.readAllBytes(snapshot);
-            Files.write(snapshot, Arrays.copyOf(whole, whole.length / 2));
-            cluster.start("c");
-            cluster.await("c names the file", () -> cluster.reports("c", snapshot + " is damaged"));
-            assertEquals(text("60"), cluster.at("c").get("n").join().value());
-            Files.write(snapshot, whole);
-            cluster.await("c recovers", () -> cluster.status("c").troubles().isEmpty() && replicas(cluster, "c") == 1);
         }
     }
 

@@ -20,8 +20,11 @@ import org.junit.jupiter.api.Test;
 
 class RaftGateTest {
     private final RaftGroupId group = RaftGroupId.randomId();
-    private final ShardMachine machine = new ShardMachine(
-            new ShardSeat(0, 5, 100), Path.of("unused"), pieces -> new ShardState(List.of(), 1, pieces), _ -> {});
+    private final ShardSeat seat = new ShardSeat(0, 5, 100);
+    private final Path folder = Path.of("shards/unused");
+    private final ReplicaGuard guard = new ReplicaGuard(folder, "a~new", seat, false, _ -> {});
+    private final ShardMachine machine =
+            new ShardMachine(seat, folder, guard, pieces -> new ShardState(List.of(), 1, pieces), _ -> {});
     private final RaftGate gate = new RaftGate(RaftPeerId.valueOf("a~new"), Map.of(group, machine));
 
     private RaftRpcRequestProto.Builder to(String id) {
@@ -45,13 +48,21 @@ class RaftGateTest {
     }
 
     @Test
+    void aMemberVotesOnlyAfterItHasAskedItsPeers() {
+        assertTrue(appends("a~new", 5));
+        assertFalse(votes("a~new", 5, 100));
+    }
+
+    @Test
     void aMemberDoesNotAnswerForItsOldSelf() {
+        guard.survey().finish();
         assertTrue(appends("a~new", 5) && votes("a~new", 5, 100));
         assertFalse(appends("a~old", 5) || votes("a~old", 5, 100));
     }
 
     @Test
     void aMemberIgnoresWhatIsOlderThanItsSeat() {
+        guard.survey().finish();
         assertFalse(appends("a~new", 4) || votes("a~new", 4, 200) || votes("a~new", 5, 99));
     }
 

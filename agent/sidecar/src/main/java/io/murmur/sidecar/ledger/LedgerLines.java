@@ -36,6 +36,9 @@ final class LedgerLines {
             case LedgerEvent.Recovered it ->
                 LOG.info("shard " + it.shard() + " has " + (it.committed() ? "committed" : "aborted")
                         + " a transaction that its agent left open");
+            case LedgerEvent.Repaired it -> LOG.warning("shard " + it.shard() + ": " + it.message());
+            case LedgerEvent.Healed it ->
+                LOG.info("shard " + it.shard() + ": the replica has received the entries that it had lost");
             case LedgerEvent.Committed _, LedgerEvent.Applied _, LedgerEvent.Rooted _, LedgerEvent.Troubled _ -> {}
         }
     }

@@ -20,6 +20,7 @@ final class LedgerTelemetry {
                 signals.applied(new LedgerSignals.Work(it.shard(), it.index(), it.nanos(), it.traces()));
             case LedgerEvent.LeaderChanged it -> signals.leaderChanged(it.shard());
             case LedgerEvent.Moved it -> signals.moved(it.shard());
+            case LedgerEvent.Repaired it -> signals.repaired(it.shard());
             default -> {} // the gauges show what the others change
         }
     }

@@ -1,0 +1,105 @@
+package io.murmur.ledger.raft;
+
+import static java.util.Objects.requireNonNull;
+
+import io.murmur.ledger.format.FramedFiles;
+import io.murmur.ledger.format.RecordFormat;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The two copies of a {@link ReplicaMark}. One is in the replica's folder. The other is outside, so that it outlives
+ * the loss of that folder. Each is one frame that is overwritten in place, which needs no change to the file system's
+ * metadata.
+ */
+final class MarkFiles implements Closeable {
+
+    /** The content of a file. A mark counts only for the member and the seat that wrote it. */
+    record Stored(long sequence, String member, ShardSeat seat, ReplicaMark mark) {}
+
+    private static final RecordFormat<Stored> FORMAT = new RecordFormat<>(Stored.class);
+    private static final int PAGE_BYTES = 4096;
+
+    private final List<Path> paths;
+    private final String member;
+    private final ShardSeat seat;
+
+    // Ratis interrupts its threads, which would close a FileChannel.
+    private final List<RandomAccessFile> files = new ArrayList<>();
+
+    private long sequence;
+
+    MarkFiles(Path folder, String member, ShardSeat seat) {
+        Path outside = requireNonNull(folder.getParent()).resolveSibling("marks");
+        this.paths =
+                List.of(folder.resolve("mark"), outside.resolve(folder.toFile().getName()));
+        this.member = member;
+        this.seat = seat;
+    }
+
+    /** Returns the newer intact copy, and reports a copy that is lost. A new replica has none, nor has an older release. */
+    Optional<ReplicaMark> read(Consumer<String> findings) throws IOException {
+        List<Stored> copies = new ArrayList<>();
+        List<Path> lost = new ArrayList<>();
+        for (Path path : paths) {
+            read(path).ifPresentOrElse(copies::add, () -> lost.add(path));
+        }
+        Optional<Stored> newest = copies.stream().max(Comparator.comparingLong(Stored::sequence));
+        if (newest.isPresent()) {
+            sequence = newest.get().sequence();
+            lost.forEach(path -> findings.accept(path + " is missing or damaged"));
+        }
+        return newest.map(Stored::mark);
+    }
+
+    private Optional<Stored> read(Path path) throws IOException {
+        return FramedFiles.readFirst(path, FORMAT)
+                .filter(stored ->
+                        stored.member().equals(member) && stored.seat().equals(seat));
+    }
+
+    /** Opens the files for writing, and puts a first mark on the disk. */
+    void open(ReplicaMark mark) throws IOException {
+        for (Path path : paths) {
+            Path parent = Files.createDirectories(path.resolveSibling(""));
+            files.add(new RandomAccessFile(path.toFile(), "rw"));
+            FramedFiles.force(parent);
+            FramedFiles.force(parent.resolve(".."));
+        }
+        write(mark);
+        sync();
+    }
+
+    /** Writes both copies without a sync. They survive the end of the process, but not yet a power cut. */
+    void write(ReplicaMark mark) throws IOException {
+        byte[] frame = FramedFiles.frame(FORMAT.encode(new Stored(++sequence, member, seat, mark)));
+        for (RandomAccessFile file : files) {
+            if (file.length() < frame.length) {
+                file.setLength(Math.ceilDiv(frame.length, PAGE_BYTES) * (long) PAGE_BYTES);
+            }
+            file.seek(0);
+            file.write(frame);
+        }
+    }
+
+    void sync() throws IOException {
+        for (RandomAccessFile file : files) {
+            file.getFD().sync();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (RandomAccessFile file : files) {
+            file.close();
+        }
+    }
+}
