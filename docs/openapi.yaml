@@ -647,13 +647,62 @@ paths:
       operationId: getWatch
       summary: "Follows changes of entries and members, as server-sent events."
       parameters:
-        - $ref: "#/components/parameters/scope"
-        - $ref: "#/components/parameters/writers"
-        - $ref: "#/components/parameters/prefix"
-        - $ref: "#/components/parameters/of"
-        - $ref: "#/components/parameters/internal"
-        - $ref: "#/components/parameters/since"
-        - $ref: "#/components/parameters/Last-Event-ID"
+        - name: scope
+          in: query
+          required: false
+          description: The scope of the keys. An entry is named by its scope and its key.
+          schema:
+            type: string
+            enum:
+              - agent
+              - group
+              - swarm
+            default: swarm
+        - name: writers
+          in: query
+          required: false
+          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          schema:
+            type: string
+        - name: prefix
+          in: query
+          required: false
+          description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
+          schema:
+            type: string
+        - name: of
+          in: query
+          required: false
+          description: What to follow.
+          schema:
+            type: string
+            enum:
+              - entries
+              - members
+              - all
+            default: entries
+        - name: internal
+          in: query
+          required: false
+          description: Whether a watch without `prefix` and `writers` has the entries that agents write for themselves. A list hides them.
+          schema:
+            type: string
+            enum:
+              - hide
+              - show
+            default: hide
+        - name: since
+          in: query
+          required: false
+          description: The `id` of the last event that was received.
+          schema:
+            type: string
+        - name: Last-Event-ID
+          in: header
+          required: false
+          description: "The same as `since`, and wins over it."
+          schema:
+            type: string
       security:
         - token:
             - read
@@ -2894,295 +2943,6 @@ paths:
         default:
           $ref: "#/components/responses/Problem"
 components:
-  parameters:
-    If-Match:
-      name: If-Match
-      in: header
-      description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
-      schema:
-        type: string
-    If-None-Match:
-      name: If-None-Match
-      in: header
-      description: The entry must have none of these versions. With `*` there must be no entry.
-      schema:
-        type: string
-    Last-Event-ID:
-      name: Last-Event-ID
-      in: header
-      description: "The same as `since`, and wins over it."
-      schema:
-        type: string
-    after:
-      name: after
-      in: query
-      description: The `next` of the page before.
-      schema:
-        type: string
-    by:
-      name: by
-      in: query
-      description: "What makes an agent better: `load`, `latency` or both with a comma between, each with its weight, such as `load:3,latency`. Without it all are equally good."
-      schema:
-        type: string
-    copies:
-      name: copies
-      in: query
-      description: "Agents that must hold the entry before the answer, this one included."
-      schema:
-        type: integer
-        minimum: 1
-        maximum: 128
-        default: 1
-    count:
-      name: count
-      in: query
-      description: How many agents.
-      schema:
-        type: integer
-        minimum: 1
-        maximum: 100
-        default: 1
-    deadline:
-      name: deadline
-      in: query
-      description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
-      schema:
-        type: string
-    health:
-      name: health
-      in: query
-      description: "Which services: those that are `good`, or `any`."
-      schema:
-        type: string
-        enum:
-          - good
-          - any
-        default: good
-    id:
-      name: id
-      in: path
-      required: true
-      description: "The id of the member, as `GET /v1/members` shows it."
-      schema:
-        type: string
-    internal:
-      name: internal
-      in: query
-      description: Whether a watch without `prefix` and `writers` has the entries that agents write for themselves. A list hides them.
-      schema:
-        type: string
-        enum:
-          - hide
-          - show
-        default: hide
-    key:
-      name: key
-      in: path
-      required: true
-      description: "The key. A `/` in it may be written as it is, or as `%2F`."
-      schema:
-        type: string
-    lifetime:
-      name: lifetime
-      in: query
-      description: With `owner` the entry is there only while the agent that writes it is a live member.
-      schema:
-        type: string
-        enum:
-          - owner
-          - unlimited
-        default: unlimited
-    limit:
-      name: limit
-      in: query
-      description: The most entries of one page.
-      schema:
-        type: integer
-        minimum: 1
-        maximum: 10000
-        default: 100
-    lock:
-      name: lock
-      in: path
-      required: true
-      description: The name of the lock.
-      schema:
-        type: string
-    most:
-      name: most
-      in: query
-      description: The most services to answer.
-      schema:
-        type: integer
-        minimum: 1
-        maximum: 10000
-        default: 100
-    name:
-      name: name
-      in: path
-      required: true
-      description: "The id of the member, as `GET /v1/members` shows it."
-      schema:
-        type: string
-    of:
-      name: of
-      in: query
-      description: What to follow.
-      schema:
-        type: string
-        enum:
-          - entries
-          - members
-          - all
-        default: entries
-    order:
-      name: order
-      in: query
-      description: "The nearest first. Those that are equally near come in the same order each time, or `shuffled`."
-      schema:
-        type: string
-        enum:
-          - nearest
-          - shuffled
-        default: nearest
-    permits:
-      name: permits
-      in: query
-      description: How many sessions may hold the lock. All of them must say the same.
-      schema:
-        type: integer
-        minimum: 1
-        maximum: 256
-        default: 1
-    prefix:
-      name: prefix
-      in: query
-      description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
-      schema:
-        type: string
-    question:
-      name: question
-      in: path
-      required: true
-      description: "The id of the question, or as much of its beginning as no other question has."
-      schema:
-        type: string
-    scope:
-      name: scope
-      in: query
-      description: The scope of the keys. An entry is named by its scope and its key.
-      schema:
-        type: string
-        enum:
-          - agent
-          - group
-          - swarm
-        default: swarm
-    service:
-      name: service
-      in: path
-      required: true
-      description: The name of the service.
-      schema:
-        type: string
-    session:
-      name: session
-      in: path
-      required: true
-      description: The id of the session.
-      schema:
-        type: string
-    since:
-      name: since
-      in: query
-      description: The `id` of the last event that was received.
-      schema:
-        type: string
-    spread:
-      name: spread
-      in: query
-      description: With `zone` the agents are as far from each other as can be.
-      schema:
-        type: string
-        enum:
-          - none
-          - zone
-        default: none
-    tag:
-      name: tag
-      in: path
-      required: true
-      description: The name of the tag.
-      schema:
-        type: string
-    task:
-      name: task
-      in: query
-      description: "The name of the task. It decides between agents that are equally good, for each task in another way."
-      schema:
-        type: string
-    ttl:
-      name: ttl
-      in: query
-      description: "How long the entry stays, such as `30s`, from `1s` to `3650d`. Then it ends by itself."
-      schema:
-        type: string
-    under:
-      name: under
-      in: query
-      description: "The root that the proof leads to: that of this agent's `state`, or the one that all groups of the `swarm` share."
-      schema:
-        type: string
-        enum:
-          - state
-          - swarm
-        default: state
-    version:
-      name: version
-      in: query
-      description: "The version of a write to prove, even if the key has changed since."
-      schema:
-        type: string
-    voter:
-      name: voter
-      in: path
-      required: true
-      description: "The id of the member, as `GET /v1/members` shows it."
-      schema:
-        type: string
-    wait:
-      name: wait
-      in: query
-      description: "How long to wait for the result, such as `30s`. At most `1h`."
-      schema:
-        type: string
-        default: 0s
-    where:
-      name: where
-      in: query
-      description: "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times."
-      schema:
-        type: string
-    within:
-      name: within
-      in: query
-      description: "How long to wait for the copies, such as `500ms`. At most `1m`."
-      schema:
-        type: string
-        default: 5s
-    writers:
-      name: writers
-      in: query
-      description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
-      schema:
-        type: string
-    zone:
-      name: zone
-      in: query
-      description: "Only agents of this zone, and of those within it, such as `eu-west/1a`."
-      schema:
-        type: string
   responses:
     Problem:
       description: The request was refused.

@@ -29,8 +29,7 @@ enum ProblemKind {
     FLAT(404, "This swarm has no leaders", "`swarm.topology` is `flat`."),
     NO_AUTHORITY(404, "This swarm decides nothing", "`security.authority` is not set."),
     NO_LEDGER(404, "This agent has no ledger", "`ledger.bind` is not set."),
-    NO_SESSION(
-            404, "The session has ended", "It was closed or not renewed, or its agent died. Its locks are released."),
+    NO_SESSION(404, "The session has ended", "It was closed, revoked or not renewed in time. Its holder must stop."),
     METHOD(405, "This path does not do that", "`Allow` says what the path does."),
     NOT_DEAD(409, "The member is not dead", "Only a dead member can be forgotten."),
     NO_VOTERS(409, "There are no voters yet", "Nobody has told this agent the first voters."),

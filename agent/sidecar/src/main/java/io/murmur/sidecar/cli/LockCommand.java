@@ -2,13 +2,20 @@ package io.murmur.sidecar.cli;
 
 import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LockDocuments.PermitDocument;
+import io.murmur.sidecar.process.ChildProcess;
+import io.murmur.sidecar.process.JobControl;
+import io.murmur.sidecar.process.PosixSignal;
+import io.murmur.sidecar.process.SignalQueue;
+import io.murmur.sidecar.process.Watchdog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,9 +26,12 @@ import picocli.CommandLine.Parameters;
         name = "lock",
         description = {
             "Run a command while holding a lock of the ledger: murmur lock NAME -- COMMAND.",
-            "The command finds its fencing token in MURMUR_LOCK_TOKEN, and its exit code is passed on. If the lock is lost, the command is ended and the exit code is 3."
+            "The command finds its fencing token in MURMUR_LOCK_TOKEN, and gets the signals of this process. Its exit code is passed on. If the lock is lost, the command and all it has started are ended, and the exit code is 3."
         })
 final class LockCommand extends ApiCommand {
+    private static final Set<PosixSignal> ENDS_THE_WAIT =
+            Set.of(PosixSignal.HUP, PosixSignal.INT, PosixSignal.QUIT, PosixSignal.ALRM, PosixSignal.TERM);
+
     @Parameters(index = "0", paramLabel = "NAME")
     private String name = "";
 
@@ -40,7 +50,8 @@ final class LockCommand extends ApiCommand {
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
-            description = "How long the lock outlives this process if that is killed (default: 15s).")
+            description =
+                    "How long the lock stays closed after its last renewal, if this process or its agent fails (default: 15s).")
     private String ttl = "15s";
 
     @Option(
@@ -49,34 +60,51 @@ final class LockCommand extends ApiCommand {
             description = "What others read of the holder, such as a leader's address.")
     private String value = "";
 
-    private @Nullable Process child;
-    private boolean ended;
-
     @Override
-    public Integer call() {
-        HeldSession session = new HeldSession(client(), ttl);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(session)));
-        try {
-            PermitDocument permit = whileHeld(
-                    session, CompletableFuture.supplyAsync(() -> acquire(session), Thread::startVirtualThread));
-            return whileHeld(session, start(permit).onExit()).exitValue();
-        } finally {
-            end(session);
+    public Integer call() throws InterruptedException {
+        // Closed in reverse order: the lock is released only after the command's processes have ended.
+        try (Watchdog watchdog = Watchdog.start();
+                SignalQueue signals = SignalQueue.open();
+                HeldSession session = HeldSession.open(client(), ttl)) {
+            watchdog.awaitReady();
+            CompletableFuture<PermitDocument> permit =
+                    CompletableFuture.supplyAsync(() -> acquire(session), Thread::startVirtualThread);
+            Optional<PosixSignal> interruption = awaitTurn(permit, session, signals);
+            if (interruption.isPresent()) {
+                return interruption.get().exitCode();
+            }
+            Map<String, String> environment = ChildProcess.environment();
+            environment.put("MURMUR_LOCK_TOKEN", Long.toString(permit.join().token()));
+            ChildProcess child = ChildProcess.start(command, environment, ChildProcess.Streams.INHERIT);
+            new LockSupervisor(child, session.lease(), watchdog).run(signals);
+            requireLease(session);
+            return child.exitCode();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof Failure failure ? failure : e;
+        } catch (IOException e) {
+            throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
         }
     }
 
-    private <T> T whileHeld(HeldSession session, CompletableFuture<T> work) {
-        try {
-            CompletableFuture.anyOf(work, session.lost()).join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof Failure failure ? failure : e;
-        }
-        if (session.lost().isDone()) {
-            throw new Failure(
-                    Failure.UNREACHABLE,
-                    "the lock " + name + " is lost: " + session.lost().join());
-        }
-        return work.join();
+    /** Waits for the permit or its refusal. Returns the signal that has ended the wait instead, if any. */
+    private Optional<PosixSignal> awaitTurn(CompletableFuture<?> permit, HeldSession session, SignalQueue signals)
+            throws InterruptedException {
+        do {
+            requireLease(session);
+            Optional<PosixSignal> signal = signals.poll(LockSupervisor.POLL_INTERVAL);
+            if (signal.filter(ENDS_THE_WAIT::contains).isPresent()) {
+                return signal;
+            }
+            signal.filter(PosixSignal.TSTP::equals).ifPresent(JobControl::stopThisProcess);
+        } while (!permit.isDone());
+        requireLease(session);
+        return Optional.empty();
+    }
+
+    private void requireLease(HeldSession session) {
+        session.lease().loss(System.nanoTime()).ifPresent(reason -> {
+            throw new Failure(Failure.UNREACHABLE, "the lock " + name + " is lost: " + reason);
+        });
     }
 
     private PermitDocument acquire(HeldSession session) {
@@ -90,48 +118,11 @@ final class LockCommand extends ApiCommand {
             } catch (Failure e) {
                 // asking again is safe, because a holder keeps its token
                 if (wait != null
-                        || session.lost().isDone()
+                        || session.lease().loss(System.nanoTime()).isPresent()
                         || Stream.of("held", "no-quorum", "outcome-unknown").noneMatch(e::is)) {
                     throw e;
                 }
             }
         }
-    }
-
-    private synchronized Process start(PermitDocument permit) {
-        if (ended) {
-            throw new Failure(Failure.NO, "interrupted");
-        }
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        builder.environment().put("MURMUR_LOCK_TOKEN", Long.toString(permit.token()));
-        try {
-            child = builder.start();
-            return child;
-        } catch (IOException e) {
-            throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** Ends the command and what it has started. Only then may the next holder begin. */
-    private synchronized void end(HeldSession session) {
-        ended = true;
-        if (child != null && child.isAlive()) {
-            List<ProcessHandle> family = family(child.toHandle()).toList();
-            family.forEach(ProcessHandle::destroy);
-            CompletableFuture.allOf(family.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-                    .orTimeout(session.grace().toNanos(), TimeUnit.NANOSECONDS)
-                    .exceptionally(late -> null)
-                    .join();
-            family.stream()
-                    .filter(ProcessHandle::isAlive)
-                    .flatMap(LockCommand::family)
-                    .toList()
-                    .forEach(ProcessHandle::destroyForcibly);
-        }
-        session.close();
-    }
-
-    private static Stream<ProcessHandle> family(ProcessHandle process) {
-        return Stream.concat(Stream.of(process), process.descendants());
     }
 }

@@ -2,10 +2,12 @@ package io.murmur.sidecar.handler;
 
 import io.murmur.config.HandlerSpec;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.process.ChildProcess;
+import io.murmur.sidecar.process.PosixSignal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 
 /**
  * Runs a handler's command. It gets no shell, so no text that others sent can become a part of it.
@@ -24,26 +26,31 @@ final class CommandRun {
         }
     }
 
-    /** Runs a command and waits for its end. Throws if it cannot be started. */
+    /**
+     * Runs a command and waits for its end. Throws if it cannot be started. A late command is killed with all that it has
+     * started. One that exits in time may leave processes behind, such as a service that it has restarted.
+     */
     static Result of(HandlerSpec handler, Occurrence occurrence) throws IOException, InterruptedException {
-        ProcessBuilder command = new ProcessBuilder(handler.run());
-        occurrence.tell(command.environment());
-        Process process = command.start();
+        Map<String, String> environment = ChildProcess.environment();
+        occurrence.tell(environment);
+        ChildProcess process = ChildProcess.start(handler.run(), environment, ChildProcess.Streams.PIPE);
+        KeptOutput output = KeptOutput.of(process.output());
+        KeptOutput errors = KeptOutput.of(process.errors());
+        boolean exited = false;
         try {
-            KeptOutput output = KeptOutput.of(process.getInputStream());
-            KeptOutput errors = KeptOutput.of(process.getErrorStream());
             tell(process, occurrence.json());
-            boolean ended = process.waitFor(handler.within().nanos(), TimeUnit.NANOSECONDS);
-            return new Result(ended ? process.exitValue() : -1, Bytes.of(output.bytes()), Bytes.of(errors.bytes()));
+            exited = process.awaitExit(handler.within().nanos());
         } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
+            if (!exited) {
+                process.group().signal(PosixSignal.KILL);
+            }
         }
+        return new Result(exited ? process.exitCode() : -1, Bytes.of(output.bytes()), Bytes.of(errors.bytes()));
     }
 
     /** Writes less than a pipe holds, so this does not wait for a command that reads nothing. */
-    private static void tell(Process process, String json) {
-        try (OutputStream input = process.getOutputStream()) {
+    private static void tell(ChildProcess process, String json) {
+        try (OutputStream input = process.input()) {
             input.write(json.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             // the command has ended already, or has closed its input: it does not want to know

@@ -30,7 +30,7 @@ final class KeptOutput implements Runnable {
     @Override
     public void run() {
         byte[] part = new byte[BYTES_MAX];
-        try {
+        try (from) {
             for (int read = from.read(part); read >= 0; read = from.read(part)) {
                 keep(part, read);
             }

@@ -4,7 +4,8 @@ import io.murmur.config.CheckSpec;
 import io.murmur.config.HostPort;
 import io.murmur.config.ServiceSpec;
 import io.murmur.sidecar.access.TrustedCertificates;
-import java.io.File;
+import io.murmur.sidecar.process.ChildProcess;
+import io.murmur.sidecar.process.PosixSignal;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -88,27 +89,20 @@ final class HealthProbe {
 
     /** Starts the program itself, without a shell, so nothing that is said of a service can become a command. */
     private static CheckResult command(ServiceSpec service) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(service.check().command())
-                .redirectInput(new File("/dev/null"))
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        Map<String, String> environment = ChildProcess.environment();
         // the agent's own settings may hold keys and tokens
-        builder.environment().keySet().removeIf(variable -> variable.startsWith("MURMUR_"));
-        builder.environment()
-                .putAll(Map.of(
-                        "MURMUR_SERVICE",
-                        service.label(),
-                        "MURMUR_ADDRESS",
-                        service.address(),
-                        "MURMUR_PORT",
-                        Integer.toString(service.port())));
-        Process process = builder.start();
+        environment.keySet().removeIf(variable -> variable.startsWith("MURMUR_"));
+        environment.put("MURMUR_SERVICE", service.label());
+        environment.put("MURMUR_ADDRESS", service.address());
+        environment.put("MURMUR_PORT", Integer.toString(service.port()));
+        ChildProcess process = ChildProcess.start(service.check().command(), environment, ChildProcess.Streams.DISCARD);
         try {
-            int code = process.waitFor();
-            return code == 0 ? CheckResult.HEALTHY : CheckResult.no("ends with code " + code);
+            process.awaitExit(Long.MAX_VALUE); // the caller interrupts a check that is late
+            return process.exitCode() == 0
+                    ? CheckResult.HEALTHY
+                    : CheckResult.no("ends with code " + process.exitCode());
         } finally {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
+            process.group().signal(PosixSignal.KILL);
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.config.HandlerSpec;
 import io.murmur.config.Occasion;
 import io.murmur.config.Span;
+import io.murmur.sidecar.process.Processes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,14 @@ class CommandRunTest {
         CommandRun.Result result = run("200ms", "sh", "-c", "echo before; sleep 1000");
         assertTrue(result.late());
         assertEquals("before\n", new String(result.output().toArray(), StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void aLateCommandIsKilledWithItsBackgroundProcesses() throws Exception {
+        CommandRun.Result result = run("1s", "sh", "-c", "(sleep 300 & echo $!); sleep 300");
+        assertTrue(result.late());
+        assertTrue(result.output().length() > 0);
+        Processes.awaitEnd(new String(result.output().toArray(), StandardCharsets.UTF_8));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.config.ServiceSpec;
+import io.murmur.sidecar.process.Processes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -63,6 +64,16 @@ class HealthProbeTest {
             assertTrue(
                     run("tcp: '127.0.0.1:%d'".formatted(silent.getLocalPort())).healthy());
         }
+    }
+
+    @Test
+    void aCheckLeavesNoProcessBehind() throws Exception {
+        Path pids = folder.resolve("pids");
+        String background = "command: [/bin/sh, -c, '(sleep 300 & echo $! >>" + pids + ")";
+        assertEquals(CheckResult.HEALTHY, run(background + "']"));
+        assertFalse(run(background + "; sleep 300'], within: 1s").healthy());
+        assertEquals(2, Processes.lines(pids).size());
+        Processes.lines(pids).forEach(Processes::awaitEnd);
     }
 
     @Test

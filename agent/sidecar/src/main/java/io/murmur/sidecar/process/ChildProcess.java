@@ -1,0 +1,146 @@
+package io.murmur.sidecar.process;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import io.murmur.config.CallerLocale;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A command that this process has started, as the leader of a new process group. */
+public final class ChildProcess {
+    private static final int WUNTRACED = 2;
+
+    /** Where a command's standard input, output and error lead. */
+    public enum Streams {
+        INHERIT,
+        DISCARD,
+        /** The caller must close all three. */
+        PIPE
+    }
+
+    private final int pid;
+    private final ProcessGroup group;
+    private final List<PipeEnd> pipes;
+    private final CountDownLatch exited = new CountDownLatch(1);
+    private final AtomicInteger stopSignal = new AtomicInteger();
+    private volatile int exitCode = 255;
+
+    static {
+        // If the caller ignores SIGCHLD, so does this process, and the kernel then discards the exit codes of children.
+        PosixSignal.CHLD.handleWith(PosixSignal.DEFAULT);
+    }
+
+    private ChildProcess(int pid, List<PipeEnd> pipes) {
+        this.pid = pid;
+        this.group = new ProcessGroup(pid);
+        this.pipes = pipes;
+    }
+
+    /** Returns a modifiable copy of the environment that this program was called with. */
+    public static Map<String, String> environment() {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        CallerLocale.restore(environment);
+        return environment;
+    }
+
+    /** Starts a command, which is looked up in {@code PATH}. One starts at a time, so that none inherits the pipes of another. */
+    public static synchronized ChildProcess start(
+            List<String> command, Map<String, String> environment, Streams streams) throws IOException {
+        List<PipeEnd> ours = new ArrayList<>();
+        List<PipeEnd> theirs = new ArrayList<>();
+        try (PosixSpawn spawn = new PosixSpawn()) {
+            for (int stream = 0; stream <= 2; stream++) {
+                switch (streams) {
+                    case INHERIT -> spawn.inherit(stream);
+                    case DISCARD -> spawn.discard(stream);
+                    case PIPE -> {
+                        List<PipeEnd> pipe = PipeEnd.open();
+                        ours.add(stream == 0 ? pipe.getLast() : pipe.getFirst());
+                        theirs.add(stream == 0 ? pipe.getFirst() : pipe.getLast());
+                        spawn.connect(stream, theirs.getLast());
+                    }
+                }
+            }
+            ChildProcess child = new ChildProcess(spawn.start(command, environment), ours);
+            Thread.ofPlatform().name("murmur-child").daemon().start(child::reap);
+            return child;
+        } catch (IOException e) {
+            ours.forEach(PipeEnd::close);
+            throw e;
+        } finally {
+            theirs.forEach(PipeEnd::close);
+        }
+    }
+
+    private void reap() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment result = arena.allocate(JAVA_INT);
+            while (Libc.call("waitpid", pid, result.address(), WUNTRACED).asInt() == pid) {
+                int signal = result.get(JAVA_INT, 0) & 0x7f;
+                int detail = (result.get(JAVA_INT, 0) >> 8) & 0xff;
+                if (signal != 0x7f) {
+                    exitCode = signal == 0 ? detail : 128 + signal;
+                    break;
+                }
+                stopSignal.set(detail);
+            }
+        } finally {
+            exited.countDown();
+        }
+        while (Libc.call("waitpid", -pid, 0, 0).asInt() > 0) {
+            // As process 1 of a container, this process inherits the group's orphans, and must reap them too.
+        }
+    }
+
+    public ProcessGroup group() {
+        return group;
+    }
+
+    public OutputStream input() {
+        return pipes.get(0).asOutput();
+    }
+
+    public InputStream output() {
+        return pipes.get(1).asInput();
+    }
+
+    public InputStream errors() {
+        return pipes.get(2).asInput();
+    }
+
+    /** Signals the command itself, and none of the processes that it has started. */
+    public void signal(PosixSignal signal) {
+        if (!hasExited()) {
+            Libc.call("kill", pid, signal.number());
+        }
+    }
+
+    public boolean hasExited() {
+        return exited.getCount() == 0;
+    }
+
+    /** Waits until the command itself has exited, and returns whether it did so in time. */
+    public boolean awaitExit(long timeoutNanos) throws InterruptedException {
+        return exited.await(timeoutNanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Returns the exit code of a command that has exited, or 128 plus the number of the signal that ended it. */
+    public int exitCode() {
+        return exitCode;
+    }
+
+    /** Returns the number of the signal that has stopped the command since the last call, or 0. */
+    int takeStopSignal() {
+        return stopSignal.getAndSet(0);
+    }
+}

@@ -1,0 +1,130 @@
+package io.murmur.sidecar.process;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A second process that kills a process group when this process cannot, because it was killed or is stopped.
+ *
+ * <p>The watchdog reads the group's id and a deadline from a pipe, again and again. It kills the group when the pipe closes or the
+ * latest deadline passes. Deadlines are values of {@link System#nanoTime}, which on Linux and macOS is one clock for all
+ * processes. The watchdog is a JVM because the container image has no other program.
+ */
+public final class Watchdog implements AutoCloseable {
+    private static final int READY = 0;
+    private static final List<String> JVM_OPTIONS = List.of(
+            "-Xint",
+            "-Xrs",
+            "-Xmx16m",
+            "-XX:+UseSerialGC",
+            "-XX:-UsePerfData",
+            "-XX:+DisableAttachMechanism",
+            "--enable-native-access=ALL-UNNAMED");
+
+    private final ChildProcess process;
+
+    private Watchdog(ChildProcess process) {
+        this.process = process;
+    }
+
+    /** Starts a watchdog, without waiting for it. */
+    public static Watchdog start() throws IOException {
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(JVM_OPTIONS);
+        command.addAll(List.of("-cp", classPath(), Watchdog.class.getName()));
+        return new Watchdog(ChildProcess.start(command, environment, ChildProcess.Streams.PIPE));
+    }
+
+    private static String classPath() throws IOException {
+        try {
+            return Path.of(Watchdog.class
+                            .getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .toString();
+        } catch (URISyntaxException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** Waits until the watchdog is ready to act. */
+    public void awaitReady() throws IOException {
+        InputStream output = process.output();
+        for (int next = output.read(); next != READY; next = output.read()) { // skips the JVM's warnings
+            if (next < 0) {
+                String errors = new String(process.errors().readNBytes(500), StandardCharsets.UTF_8);
+                throw new IOException("the watchdog did not start: "
+                        + errors.lines().findFirst().orElse("no message"));
+            }
+        }
+    }
+
+    /** Sets the group's deadline, or postpones it. Fails if the watchdog is gone. */
+    public void killAt(ProcessGroup group, long deadlineNanos) throws IOException {
+        process.input()
+                .write(ByteBuffer.allocate(12)
+                        .putInt(group.id())
+                        .putLong(deadlineNanos)
+                        .array());
+    }
+
+    /** Ends the watchdog, and leaves the group alone. */
+    @Override
+    public void close() throws IOException {
+        process.signal(PosixSignal.KILL);
+        process.input().close();
+        process.output().close();
+        process.errors().close();
+    }
+
+    /** Runs in the watchdog's process. */
+    public static void main(String[] arguments) throws IOException {
+        // A service manager may signal all processes of a service at once.
+        for (PosixSignal signal : List.of(
+                PosixSignal.HUP,
+                PosixSignal.INT,
+                PosixSignal.QUIT,
+                PosixSignal.TERM,
+                PosixSignal.USR1,
+                PosixSignal.USR2,
+                PosixSignal.ALRM)) {
+            signal.handleWith(PosixSignal.IGNORE);
+        }
+        new ProcessGroup(ProcessGroup.own()).signal(PosixSignal.CONT); // has no effect, but loads the code in advance
+        System.out.write(READY);
+        System.out.flush();
+        DataInputStream orders = new DataInputStream(System.in);
+        ProcessGroup group = new ProcessGroup(orders.readInt());
+        AtomicLong deadline = new AtomicLong(orders.readLong());
+        Thread timer = Thread.ofPlatform().start(() -> {
+            while (deadline.get() - System.nanoTime() > 0) {
+                LockSupport.parkNanos(deadline.get() - System.nanoTime());
+            }
+            group.signal(PosixSignal.KILL);
+        });
+        try {
+            while (true) {
+                orders.readInt();
+                deadline.set(orders.readLong());
+            }
+        } catch (IOException closed) {
+            deadline.set(System.nanoTime());
+            LockSupport.unpark(timer);
+        }
+    }
+}

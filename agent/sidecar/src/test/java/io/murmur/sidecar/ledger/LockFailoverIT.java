@@ -1,0 +1,145 @@
+package io.murmur.sidecar.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.murmur.sidecar.api.Json;
+import io.murmur.sidecar.api.LockDocuments.LockDocument;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.process.Processes;
+import io.murmur.sidecar.run.Program;
+import io.murmur.sidecar.security.Keyring;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Real agents are cut off, stopped and killed while commands hold locks through them, and others wait at another agent.
+ * {@code locks.holders} is the number of holders that lose their agent, and {@code locks.together} how many share one fault.
+ */
+@Tag("campaign")
+class LockFailoverIT {
+    private static final int HOLDERS = Integer.getInteger("locks.holders", 100);
+    private static final int TOGETHER = Integer.getInteger("locks.together", 5);
+    private static final String TTL = System.getProperty("locks.ttl", "5s");
+    private static final Path FAKETIME =
+            Path.of(System.getProperty("faketime", "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"));
+
+    private final Random random = new Random(Long.getLong("locks.seed", 1));
+    private final List<ChaosHost> hosts = new ArrayList<>();
+    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder = Path.of("");
+
+    private enum Fault {
+        CUT,
+        STOP,
+        KILL
+    }
+
+    @BeforeEach
+    void build() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "skipped: namespaces need root");
+        assumeTrue(Files.exists(FAKETIME), "skipped: there is no " + FAKETIME + "; -Dfaketime names libfaketime");
+        List.of("ip", "nft").forEach(Program::onThePath);
+        ChaosHost.ip("netns add " + ChaosHost.HUB);
+        parts.push(() -> ChaosHost.ip("netns delete " + ChaosHost.HUB));
+        ChaosHost.ip("-n " + ChaosHost.HUB + " link add name hub up type bridge");
+        String key = Keyring.generate(new SecureRandom());
+        for (String name : ChaosHost.NAMES) {
+            ChaosHost host = new ChaosHost(folder, name, key, FAKETIME);
+            parts.push(host);
+            hosts.add(host);
+            host.build();
+            host.start();
+        }
+    }
+
+    @AfterEach
+    void tearDown() {
+        assertAll(parts.stream().map(part -> part::close));
+    }
+
+    @Test
+    void noTwoCommandsRunAtOnce() throws Exception {
+        for (int round = 0; round * TOGETHER < HOLDERS; round++) {
+            for (ChaosHost host : hosts) {
+                host.agent()
+                        .await(
+                                host.name() + " has no trouble",
+                                () -> host.status().code() == 0);
+            }
+            Collections.shuffle(hosts, random);
+            Fault fault = Fault.values()[round % Fault.values().length];
+            long began = System.nanoTime();
+            handOver("round" + round, fault, hosts.getFirst(), hosts.getLast());
+            System.out.printf(
+                    "%s of %s: no overlap in %d locks, %d ms%n",
+                    fault, hosts.getFirst().name(), TOGETHER, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
+        }
+    }
+
+    private void handOver(String round, Fault fault, ChaosHost victim, ChaosHost other) throws Exception {
+        List<LockHandover> locks = IntStream.range(0, TOGETHER)
+                .mapToObj(number -> new LockHandover(folder, round + "-" + number))
+                .toList();
+        List<CompletableFuture<Ran>> holders = locks.stream()
+                .map(lock -> LockHandover.run(lock.holder(api(victim), TTL)))
+                .toList();
+        locks.forEach(LockHandover::awaitHolder);
+        List<CompletableFuture<Ran>> successors = locks.stream()
+                .map(lock -> LockHandover.run(lock.successor(api(other))))
+                .toList();
+        locks.forEach(lock -> Processes.await("a successor waits for " + lock.lock(), () -> hasWaiter(other, lock)));
+        assertFalse(holders.stream().anyMatch(CompletableFuture::isDone), "a holder has ended before the fault");
+
+        AutoCloseable repair = inflict(fault, victim);
+        for (CompletableFuture<Ran> successor : successors) {
+            successor.get(1, TimeUnit.MINUTES).done();
+        }
+        repair.close();
+        for (CompletableFuture<Ran> holder : holders) {
+            assertEquals(3, holder.get(1, TimeUnit.MINUTES).code());
+        }
+        locks.forEach(LockHandover::assertNoOverlap);
+    }
+
+    /** Begins a fault, and returns what ends it. */
+    private AutoCloseable inflict(Fault fault, ChaosHost victim) throws Exception {
+        String link = "-n " + ChaosHost.HUB + " link set dev " + victim.name();
+        switch (fault) {
+            case CUT -> ChaosHost.ip(link + " nomaster");
+            case STOP -> victim.agent().end();
+            case KILL -> victim.agent().kill();
+        }
+        return fault == Fault.CUT ? () -> ChaosHost.ip(link + " master hub") : victim::start;
+    }
+
+    private static boolean hasWaiter(ChaosHost host, LockHandover lock) {
+        Ran holders = Ran.of("ledger", "holders", "--json", "--api=" + api(host), lock.lock());
+        return holders.code() == 0
+                && Json.read(holders.out(), LockDocument.class).waiting() == 1;
+    }
+
+    private static String api(ChaosHost host) {
+        return "unix:" + host.socket();
+    }
+}
