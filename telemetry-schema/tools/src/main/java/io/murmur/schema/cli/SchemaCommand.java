@@ -54,7 +54,12 @@ public final class SchemaCommand implements Runnable {
         Logger.getLogger("").setLevel(Level.OFF);
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        System.exit(run(out, err, arguments));
+        int code = run(out, err, arguments);
+        if (out.checkError()) {
+            err.println("murmur schema: cannot write the output");
+            code = CommandLine.ExitCode.USAGE;
+        }
+        System.exit(code);
     }
 
     /** Runs a command line and returns its exit code. */
@@ -62,6 +67,7 @@ public final class SchemaCommand implements Runnable {
         return new CommandLine(new SchemaCommand())
                 .setOut(out)
                 .setErr(err)
+                .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((exception, command, parsed) -> failed(exception, command))
                 .execute(arguments);
