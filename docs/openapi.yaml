@@ -1539,6 +1539,12 @@ paths:
           description: The `next` of the page before.
           schema:
             type: string
+        - name: snapshot
+          in: query
+          required: false
+          description: "`new` reads all pages at one moment. For the next pages, give this agent the `snapshot` of the first within a minute."
+          schema:
+            type: string
         - name: deadline
           in: query
           required: false
@@ -1559,6 +1565,9 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`no-ledger`: This agent has no ledger."
+        "410":
+          $ref: "#/components/responses/Problem"
+          description: "`compacted`: These changes are no longer kept."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`contended`: The ledger is busy."
@@ -1694,6 +1703,181 @@ paths:
         "404":
           $ref: "#/components/responses/Problem"
           description: "`no-ledger`: This agent has no ledger."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/ledger-backups:
+    post:
+      operationId: postLedger-backups
+      summary: Streams a backup of one moment. It is complete only if its checksum is right.
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "410":
+          $ref: "#/components/responses/Problem"
+          description: "`compacted`: These changes are no longer kept."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`watchers`: Too many watches. `contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/ledger-restores:
+    post:
+      operationId: postLedger-restores
+      summary: "Begins a restore: drops all keys, and serves none until the restore is finished."
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/RestoreRequest"
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Restore"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "409":
+          $ref: "#/components/responses/Problem"
+          description: "`in-use`: The ledger is in use."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: There is no room."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/ledger-restores/{restore}/rows:
+    post:
+      operationId: postLedger-restoresByRestoreRows
+      summary: "Loads the body, which is one frame of rows from a backup file."
+      parameters:
+        - name: restore
+          in: path
+          required: true
+          description: The id of the restore.
+          schema:
+            type: string
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "204":
+          description: No Content
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        "507":
+          $ref: "#/components/responses/Problem"
+          description: "`full`: There is no room."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/ledger-restores/{restore}/finish:
+    post:
+      operationId: postLedger-restoresByRestoreFinish
+      summary: "Finishes a restore, so that the ledger serves keys again."
+      parameters:
+        - name: restore
+          in: path
+          required: true
+          description: The id of the restore.
+          schema:
+            type: string
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "204":
+          description: No Content
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "429":
+          $ref: "#/components/responses/Problem"
+          description: "`contended`: The ledger is busy."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
+        "504":
+          $ref: "#/components/responses/Problem"
+          description: "`outcome-unknown`: The outcome is unknown."
+        default:
+          $ref: "#/components/responses/Problem"
+  /v1/ledger-erasures:
+    post:
+      operationId: postLedger-erasures
+      summary: Has all replicas remove deleted and overwritten values from their files.
+      parameters:
+        - name: deadline
+          in: query
+          required: false
+          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          schema:
+            type: string
+      security:
+        - token:
+            - admin
+        - {}
+      responses:
+        "200":
+          description: OK
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Erasure"
+        "404":
+          $ref: "#/components/responses/Problem"
+          description: "`no-ledger`: This agent has no ledger."
+        "503":
+          $ref: "#/components/responses/Problem"
+          description: "`no-quorum`: The ledger does not answer."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sessions:
@@ -3317,6 +3501,42 @@ components:
         isVoter:
           type: boolean
           description: whether this agent has a vote
+    ErasedReplica:
+      description: One replica in an erasure.
+      type: object
+      required:
+        - shard
+        - agent
+        - confirmed
+      properties:
+        shard:
+          type: integer
+          format: int32
+          description: its shard
+        agent:
+          type: string
+          description: the name of its agent; empty if no agent is known to have the shard
+        confirmed:
+          type: boolean
+          description: whether its files are free of the values that were deleted or overwritten before the request
+        reason:
+          type: string
+          description: why it has not confirmed; absent if it has
+    Erasure:
+      description: The result of an erasure.
+      type: object
+      required:
+        - complete
+        - replicas
+      properties:
+        complete:
+          type: boolean
+          description: whether all replicas have confirmed
+        replicas:
+          type: array
+          items:
+            $ref: "#/components/schemas/ErasedReplica"
+          description: "all replicas, by shard and agent"
     Event:
       description: An event that an application sent.
       type: object
@@ -3626,6 +3846,9 @@ components:
         cursor:
           type: string
           description: the `since` of a watch that misses no later change
+        snapshot:
+          type: string
+          description: the `snapshot` of the next page; present only if the request had one
     LedgerProof:
       description: Everything that a stranger needs to check a key of the ledger.
       type: object
@@ -4120,6 +4343,46 @@ components:
         reason:
           type: string
           description: one sentence
+    Restore:
+      description: A restore that has begun. The ledger serves no keys until it is finished.
+      type: object
+      required:
+        - restore
+        - version
+      properties:
+        restore:
+          type: string
+          description: its id
+        version:
+          type: integer
+          format: int64
+          description: the version of every restored key; later versions and fencing tokens are higher
+    RestoreRequest:
+      description: The backup that is to be restored.
+      type: object
+      required:
+        - counter
+        - margin
+        - shardBytes
+        - replace
+      properties:
+        counter:
+          type: integer
+          format: int64
+          description: the highest version or fencing token in the backup
+        margin:
+          type: integer
+          format: int64
+          description: "how far versions and fencing tokens are raised above it, and above those of this ledger"
+        shardBytes:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: how much room its rows need in each shard of this ledger
+        replace:
+          type: boolean
+          description: whether the ledger may have keys or sessions
     Revocation:
       description: A revocation that the swarm knows now.
       type: object

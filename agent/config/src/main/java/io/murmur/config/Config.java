@@ -82,7 +82,7 @@ public record Config(
                     10),
             ServiceKnobs.DEFAULT,
             DnsKnobs.DEFAULT,
-            new Store("", Span.parse("200ms"), Sync.INTERVAL, WhenFailed.ACCEPT),
+            new Store("", Span.parse("200ms"), Sync.INTERVAL, WhenFailed.ACCEPT, Span.parse("24h")),
             LedgerKnobs.DEFAULT,
             new Log(LogFormat.PLAIN, LogLevel.INFO),
             EventKnobs.DEFAULT,
@@ -374,16 +374,24 @@ public record Config(
      * @param interval the time between two saves
      * @param sync when a write is answered
      * @param whenFailed what happens to writes while the disk fails
+     * @param eraseAfter the longest time that a deleted value stays in the data directory
      */
-    public record Store(String dataDir, Span interval, Sync sync, WhenFailed whenFailed) implements Section {
+    public record Store(String dataDir, Span interval, Sync sync, WhenFailed whenFailed, Span eraseAfter)
+            implements Section {
         public Store {
             Check.that(interval.nanos() >= 10_000_000, "interval must be at least 10ms");
             Check.that(sync == Sync.INTERVAL || !dataDir.isEmpty(), "sync: always needs a dataDir");
+            Check.that(eraseAfter.nanos() >= 120_000_000_000L, "eraseAfter must be at least 2m");
         }
 
         /** Makes a section that answers writes before they are on the disk, and accepts them while the disk fails. */
         public Store(String dataDir, Span interval) {
-            this(dataDir, interval, Sync.INTERVAL, WhenFailed.ACCEPT);
+            this(
+                    dataDir,
+                    interval,
+                    Sync.INTERVAL,
+                    WhenFailed.ACCEPT,
+                    DEFAULT.store().eraseAfter());
         }
     }
 

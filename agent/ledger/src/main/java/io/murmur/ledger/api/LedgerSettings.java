@@ -64,8 +64,14 @@ public record LedgerSettings(
      * @param deadline how long a request is tried
      * @param replaceAfter how long a member may be gone before another agent takes its place
      * @param snapshotEntries after how many entries of its log a replica takes a snapshot at the latest
+     * @param eraseAfter how long a deleted or overwritten value stays in a replica's files at most
      */
-    public record Pacing(Duration electionTimeout, Duration deadline, Duration replaceAfter, int snapshotEntries) {
+    public record Pacing(
+            Duration electionTimeout,
+            Duration deadline,
+            Duration replaceAfter,
+            int snapshotEntries,
+            Duration eraseAfter) {
         public static final Pacing DEFAULT =
                 new Pacing(Duration.ofMillis(400), Duration.ofSeconds(5), Duration.ofSeconds(30), 20_000);
 
@@ -78,6 +84,12 @@ public record LedgerSettings(
                     replaceAfter.compareTo(electionTimeout) > 0,
                     "the time until a member is replaced must be longer than the election timeout");
             require(snapshotEntries > 0, "a snapshot covers at least one entry");
+            require(eraseAfter.isPositive(), "the time until values are erased is more than 0");
+        }
+
+        /** Makes a pacing that erases within a day. */
+        public Pacing(Duration electionTimeout, Duration deadline, Duration replaceAfter, int snapshotEntries) {
+            this(electionTimeout, deadline, replaceAfter, snapshotEntries, Duration.ofDays(1));
         }
     }
 

@@ -77,7 +77,10 @@ public final class RecordFormat<T> {
     }
 
     private static Coding coding(Type type) {
-        Coding simple = SIMPLE.get(type.equals(Integer.class) ? int.class : type);
+        Coding simple = SIMPLE.get(
+                type instanceof Class<?> named
+                        ? MethodType.methodType(named).unwrap().returnType()
+                        : type);
         if (simple != null) {
             return simple;
         }

@@ -33,4 +33,6 @@ public sealed interface PeerReply {
     record Chartered(Charter charter) implements PeerReply {}
 
     record Inspected(ReplicaReport report) implements PeerReply {}
+
+    record Admin(AdminReply reply) implements PeerReply {}
 }

@@ -38,4 +38,7 @@ public record PeerRequest(String to, String ledger, int shard, Body body) {
 
     /** Asks for the state of a replica. */
     public record Inspect() implements Body {}
+
+    /** Asks for a part in a backup, a restore or an erasure. */
+    public record Admin(AdminRequest request) implements Body {}
 }

@@ -2,6 +2,7 @@ package io.murmur.ledger.node;
 
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.Charter;
@@ -28,6 +29,7 @@ final class JoinedLedger {
     private final List<ShardInspector> inspectors;
     private final LeaderFinder finder;
     private final ShardLanes lanes;
+    private final AdminDesk adminDesk;
 
     JoinedLedger(NodeContext node, RaftHost host, Charter charter, PeerDesk desk) {
         this.node = node;
@@ -41,6 +43,7 @@ final class JoinedLedger {
                 .toList();
         finder = new LeaderFinder(node, charter, slots, desk::answer);
         lanes = new ShardLanes(charter, finder, node.electionTimeouts(2));
+        adminDesk = new AdminDesk(node, charter, slots, desk, lanes, finder);
     }
 
     void start(Chores chores) {
@@ -49,6 +52,7 @@ final class JoinedLedger {
         chores.repeat("reconnecting", -1, degraded, 2000, this::keepConnected);
         chores.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers);
         chores.repeat("weighing the replicas", -1, degraded, 1000, this::weighReplicas);
+        adminDesk.start(chores);
         for (ReplicaSlot slot : slots) {
             ShardKeeper keeper = new ShardKeeper(node, slot, lanes);
             chores.repeat("keeping the replica", slot.shard(), LedgerTrouble.Cause.STORAGE, 200, slot::tend);
@@ -109,6 +113,10 @@ final class JoinedLedger {
                         LedgerTrouble.Cause.NEARLY_FULL,
                         "the replicas here may need " + (needed >> 20) + " MiB of a heap of " + (heap >> 20)
                                 + " MiB: raise -Xmx in MURMUR_JAVA_OPTS");
+    }
+
+    LedgerAdmin admin() {
+        return adminDesk.admin();
     }
 
     ShardLanes lanes() {

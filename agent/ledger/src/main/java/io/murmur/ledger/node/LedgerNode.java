@@ -8,6 +8,7 @@ import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerSwarm;
 import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.link.PeerLinks;
 import io.murmur.ledger.link.SwarmTls;
 import io.murmur.ledger.placement.Charter;
@@ -130,12 +131,21 @@ public final class LedgerNode implements AutoCloseable {
                 "");
     }
 
+    /** Returns what takes backups, restores them and erases. Fails with a {@link LedgerException} until there is a ledger. */
+    public LedgerAdmin admin() {
+        return requireJoined().admin();
+    }
+
     private ShardLanes lanes() {
+        return requireJoined().lanes();
+    }
+
+    private JoinedLedger requireJoined() {
         JoinedLedger parts = joined;
         if (parts == null) {
             throw new LedgerException(LedgerException.Reason.UNAVAILABLE, notFounded());
         }
-        return parts.lanes();
+        return parts;
     }
 
     private String notFounded() {

@@ -2,6 +2,8 @@ package io.murmur.ledger.node;
 
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerProof;
+import io.murmur.ledger.backup.ReplicaAdmin;
+import io.murmur.ledger.link.AdminRequest;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.LedgerPeer;
@@ -24,10 +26,16 @@ final class PeerDesk {
     private final LedgerFounding founding;
     private final Semaphore room = new Semaphore(WAITING_MAX);
     private volatile List<ReplicaSlot> slots = List.of();
+    private volatile List<ReplicaAdmin> admins = List.of();
 
     PeerDesk(NodeContext node, LedgerFounding founding) {
         this.node = node;
         this.founding = founding;
+    }
+
+    /** Must be called before {@link #serve}. */
+    void administer(List<ReplicaAdmin> all) {
+        admins = all;
     }
 
     void serve(List<ReplicaSlot> all) {
@@ -48,6 +56,8 @@ final class PeerDesk {
                 atLeader(request, replica -> aside(() -> new PeerReply.Changes(replica.follow(prefix, after))));
             case PeerRequest.Prove wish -> atLeader(request, replica -> aside(() -> prove(replica, wish)));
             case PeerRequest.Inspect _ -> atSlot(request, slot -> aside(() -> ShardInspector.reply(node, slot)));
+            case PeerRequest.Admin(AdminRequest admin) ->
+                atSlot(request, slot -> aside(() -> admins.get(slot.shard()).answer(admin)));
         };
     }
 
@@ -74,7 +84,12 @@ final class PeerDesk {
 
     private CompletableFuture<PeerReply> atLeader(
             PeerRequest request, Function<ShardReplica, CompletableFuture<PeerReply>> action) {
-        return atSlot(request, slot -> slot.leading().map(action).orElseGet(() -> redirect(slot)));
+        return atSlot(
+                request,
+                slot -> slot.leading()
+                        .map(action)
+                        .map(reply -> reply.thenCompose(admins.get(slot.shard())::afterHolds))
+                        .orElseGet(() -> redirect(slot)));
     }
 
     private static CompletableFuture<PeerReply> redirect(ReplicaSlot slot) {

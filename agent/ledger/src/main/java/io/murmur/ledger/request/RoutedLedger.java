@@ -97,7 +97,7 @@ public final class RoutedLedger implements Ledger {
     }
 
     /** A page ends where the first shard with more keys stopped, since that shard's next key may come before others. */
-    private static LedgerPage merge(Charter charter, List<ShardAnswer.Scanned> scans, int limit) {
+    public static LedgerPage merge(Charter charter, List<ShardAnswer.Scanned> scans, int limit) {
         Optional<String> end = scans.stream()
                 .filter(ShardAnswer.Scanned::more)
                 .map(scan -> scan.values().getLast().key())

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** The latest changes of a shard's keys and locks, numbered from 1. All replicas keep the same ones. */
+/** The latest changes of a shard's keys and locks, numbered from 1. */
 public final class ChangeFeed {
     static final int CHANGES_MAX = 1 << 16;
     private static final long BYTES_MAX = 16 << 20;
@@ -34,11 +34,24 @@ public final class ChangeFeed {
     void add(LedgerValue change) {
         bytes += ShardRows.weight(change);
         while (position - forgotten == CHANGES_MAX || bytes > BYTES_MAX) {
+            forget(forgotten + 1);
+        }
+        ring[slot(++position)] = change;
+    }
+
+    /** Drops the changes up to a position. */
+    void forget(long through) {
+        while (forgotten < Math.min(through, position)) {
             forgotten++;
             bytes -= ShardRows.weight(at(forgotten));
             ring[slot(forgotten)] = null;
         }
-        ring[slot(++position)] = change;
+    }
+
+    /** Stands for changes that are not listed, so that no earlier cursor can go on. */
+    void skip() {
+        forget(position);
+        forgotten = ++position;
     }
 
     Stretch read(String prefix, long after) {

@@ -16,4 +16,13 @@ public record OpenTransaction(
         long sinceMillis,
         boolean committed,
         List<String> subjects,
-        List<LedgerValue> writes) {}
+        List<LedgerValue> writes) {
+
+    /** Returns this transaction with only its writes to keys with a prefix. */
+    OpenTransaction under(String prefix) {
+        List<LedgerValue> kept = writes.stream()
+                .filter(row -> StepRules.matches(row.key(), prefix))
+                .toList();
+        return new OpenTransaction(id, shards, sinceMillis, committed, subjects, kept);
+    }
+}

@@ -3,6 +3,7 @@ package io.murmur.ledger.state;
 import static java.util.Objects.requireNonNull;
 
 import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerValue;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +45,28 @@ final class Receipts {
         List<ShardAnswer> answers = apply.apply(parcel);
         put(new Receipt(parcel.sender(), parcel.sequence(), nowMillis, answers));
         return answers;
+    }
+
+    /** Drops the answers with values up to a time. A retry of such a command is still not applied again. */
+    void forgetValues(long throughMillis) {
+        oldestFirst.replaceAll((sender, receipt) -> receipt.atMillis() > throughMillis
+                ? receipt
+                : new Receipt(
+                        sender,
+                        receipt.sequence(),
+                        receipt.atMillis(),
+                        receipt.answers().stream().map(Receipts::withoutValues).toList()));
+    }
+
+    private static ShardAnswer withoutValues(ShardAnswer answer) {
+        List<LedgerValue> values = switch (answer) {
+            case ShardAnswer.Ran ran -> ran.result().values();
+            case ShardAnswer.Scanned scanned -> scanned.values();
+            default -> List.of();
+        };
+        return values.stream().allMatch(row -> row.value().length() == 0)
+                ? answer
+                : new ShardAnswer.Failed(LedgerException.Reason.OUTCOME_UNKNOWN, "the answer has been erased");
     }
 
     void put(Receipt receipt) {

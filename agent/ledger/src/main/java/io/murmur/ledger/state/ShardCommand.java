@@ -2,6 +2,7 @@ package io.murmur.ledger.state;
 
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerStep;
+import io.murmur.ledger.api.LedgerValue;
 import io.murmur.protocol.wire.Bytes;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +46,9 @@ public sealed interface ShardCommand {
 
     record ReadLock(String name) implements ShardCommand {}
 
+    /** A step of a restore. A replica of an older release stops at it, so all members are probed first. */
+    record Restore(long id, RestoreStep step) implements ShardCommand {}
+
     /** Returns whether a lost answer leaves no doubt, because the command changes nothing. */
     default boolean onlyReads() {
         return switch (this) {
@@ -60,6 +64,12 @@ public sealed interface ShardCommand {
             case Run run -> StepRules.weight(run.steps());
             case Prepare prepare -> 128 + StepRules.weight(prepare.steps());
             case Decide _, Finish _, Forget _, Mark _, RenewSession _, CloseSession _, ListSessions _ -> 16;
+            case Restore(long _, RestoreStep.Load(List<LedgerValue> rows)) ->
+                rows.stream()
+                        .mapToInt(
+                                row -> 20 + 3 * row.key().length() + row.value().length())
+                        .reduce(32, Integer::sum);
+            case Restore _ -> 32;
             case Scan _, OpenSession _, Acquire _, Release _, ReadLock _ -> 3 * LedgerLimits.KEY_BYTES_MAX;
         };
     }

@@ -82,6 +82,18 @@ final class ShardRows {
         return new ArrayList<>(rows.values());
     }
 
+    /** Returns the keys with a prefix, without the records of state machines. */
+    List<LedgerValue> keys(String prefix) {
+        return rows.tailMap(prefix.isEmpty() ? "\1" : prefix).values().stream()
+                .takeWhile(row -> row.key().startsWith(prefix))
+                .toList();
+    }
+
+    void clear() {
+        rows.clear();
+        bytes = 0;
+    }
+
     int size() {
         return rows.size();
     }

@@ -14,8 +14,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The state of one shard: a function of its log alone. One thread at a time may use it. */
+/**
+ * The state of one shard: a function of its log alone, apart from the history that a replica may {@link #forget}. One
+ * thread at a time may use it.
+ */
 public final class ShardState {
+    public static final String RESTORING =
+            "a backup is being restored; if `murmur ledger restore` was interrupted, run it again with --replace";
+
     private static final ShardAnswer AGAIN = new ShardAnswer.Again();
     private static final int PIECE_BYTES = 128 << 10;
 
@@ -27,6 +33,7 @@ public final class ShardState {
     private final ChangeFeed feed;
     private final LockTable locks;
     private final SessionTable sessions;
+    private final RestoreGate gate;
     private ShardClock clock = new ShardClock(0, 0, 0);
 
     /** The last version, session id or fencing token that was given out. */
@@ -39,7 +46,8 @@ public final class ShardState {
         feed = new ChangeFeed(snapshot.isEmpty() ? 0 : ((SnapshotPiece.Head) snapshot.getFirst()).forgotten());
         locks = new LockTable(feed);
         sessions = new SessionTable(locks);
-        snapshot.forEach(this::restore);
+        gate = new RestoreGate(rows, transactions, feed, bytesMax);
+        snapshot.forEach(this::load);
     }
 
     /** Applies the next entry of the log, and returns the answers to each of its parcels. */
@@ -89,10 +97,20 @@ public final class ShardState {
                         ? AGAIN
                         : new ShardAnswer.Flag(locks.release(name, session));
             case ShardCommand.ReadLock(String name) -> new ShardAnswer.Locked(locks.read(name), position());
+            case ShardCommand.Restore(long id, RestoreStep step) -> restore(id, step);
         };
     }
 
+    private ShardAnswer restore(long id, RestoreStep step) {
+        boolean taken = gate.apply(id, step, sessions.size() > 0);
+        if (step instanceof RestoreStep.Clear(long version)) {
+            counter = Math.max(counter, version);
+        }
+        return new ShardAnswer.Flag(taken);
+    }
+
     private ShardAnswer run(List<LedgerStep> steps, Consumer<List<LedgerValue>> keep) {
+        gate.requireOpen();
         if (transactions.blocks(steps)) {
             return AGAIN;
         }
@@ -120,6 +138,7 @@ public final class ShardState {
 
     /** A prepared write may be acknowledged already, so a list must wait for it. It need not wait for later ones. */
     private ShardAnswer scan(ShardCommand.Scan scan) {
+        gate.requireOpen();
         boolean waits = transactions.writing(scan.prefix()).anyMatch(open -> open.sinceMillis() <= scan.askedMillis());
         return waits ? AGAIN : rows.scan(scan, position());
     }
@@ -153,7 +172,28 @@ public final class ShardState {
                 clock, counter, feed.forgotten(), receipts.all(), transactions.all(), sessions.all(), locks.all()));
         cut(rows.all(), part -> pieces.add(new SnapshotPiece.Rows(part)));
         cut(feed.since(feed.forgotten()), part -> pieces.add(new SnapshotPiece.Changes(part)));
+        gate.running().ifPresent(pieces::add);
         return pieces;
+    }
+
+    /** Returns an immutable copy of all rows, or of the keys with a prefix. Fails during a restore. */
+    public ShardCut cut(boolean records, String prefix) {
+        gate.requireOpen();
+        if (records) {
+            return new ShardCut(rows.all(), transactions.all(), counter, position());
+        }
+        List<OpenTransaction> open =
+                transactions.all().stream().map(each -> each.under(prefix)).toList();
+        return new ShardCut(rows.keys(prefix), open, counter, position());
+    }
+
+    /**
+     * Drops the changes up to a position, and the values in the answers up to a time of the shard. No later command has
+     * another effect for that, so each replica may do it on its own.
+     */
+    public void forget(long position, long throughMillis) {
+        feed.forget(position);
+        receipts.forgetValues(throughMillis);
     }
 
     private static void cut(List<LedgerValue> values, Consumer<List<LedgerValue>> parts) {
@@ -166,7 +206,7 @@ public final class ShardState {
         }
     }
 
-    private void restore(SnapshotPiece piece) {
+    private void load(SnapshotPiece piece) {
         switch (piece) {
             case SnapshotPiece.Head head -> {
                 clock = head.clock();
@@ -178,6 +218,7 @@ public final class ShardState {
             }
             case SnapshotPiece.Rows part -> part.rows().forEach(rows::write);
             case SnapshotPiece.Changes part -> part.changes().forEach(feed::add);
+            case SnapshotPiece.Restoring restoring -> gate.resume(restoring);
         }
     }
 
@@ -199,6 +240,19 @@ public final class ShardState {
 
     public long position() {
         return feed.position();
+    }
+
+    public long counter() {
+        return counter;
+    }
+
+    public boolean isRestoring() {
+        return gate.running().isPresent();
+    }
+
+    /** Returns how many restores have ended since this state was loaded. */
+    public long restores() {
+        return gate.finished();
     }
 
     public long nowMillis() {

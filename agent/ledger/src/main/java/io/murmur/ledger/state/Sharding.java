@@ -16,6 +16,11 @@ public final class Sharding {
         return step instanceof LedgerStep.ExpectLock ? LOCK_SHARD : shardOf(step.key(), shards);
     }
 
+    /** Returns the shard of a key, or of a record of a state machine, which is that of its partition. */
+    public static int shardOfRow(String key, int shards) {
+        return shardOf(StepRules.isKey(key) ? key : key.split("\0", -1)[2], shards);
+    }
+
     public static int shardOf(String key, int shards) {
         long state = hash(key);
         long shard = 0;

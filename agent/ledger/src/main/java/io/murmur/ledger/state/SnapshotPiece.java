@@ -22,4 +22,11 @@ public sealed interface SnapshotPiece {
     record Rows(List<LedgerValue> rows) implements SnapshotPiece {}
 
     record Changes(List<LedgerValue> changes) implements SnapshotPiece {}
+
+    /**
+     * Is there only during a restore.
+     *
+     * @param version that of the restored rows; 0 until the shard has been cleared
+     */
+    record Restoring(long id, long version) implements SnapshotPiece {}
 }

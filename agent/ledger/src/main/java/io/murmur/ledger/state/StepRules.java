@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerStep;
+import io.murmur.ledger.api.LedgerValue;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
 
@@ -30,6 +31,20 @@ public final class StepRules {
         checkPrefix(key);
     }
 
+    /** Checks a key or a record of a state machine that comes from a backup. */
+    public static void checkRow(LedgerValue row) {
+        require(row.version() > 0, "a row has a version");
+        checkValue(row.value());
+        List<String> parts = List.of(row.key().split("\0", -1));
+        boolean isRecord = parts.size() == 4 && row.key().startsWith("\0m");
+        (isRecord ? parts.subList(1, 4) : List.of(row.key())).forEach(StepRules::checkKey);
+    }
+
+    /** Returns how much of a shard's room a row takes. */
+    public static long room(LedgerValue row) {
+        return ShardRows.weight(row);
+    }
+
     public static void checkPrefix(String prefix) {
         byte[] bytes = prefix.getBytes(UTF_8);
         require(
@@ -44,7 +59,7 @@ public final class StepRules {
                 "a value has at most " + LedgerLimits.VALUE_BYTES_MAX + " bytes");
     }
 
-    static void checkWeight(long bytes) {
+    public static void checkWeight(long bytes) {
         require(
                 bytes <= LedgerLimits.TRANSACTION_BYTES_MAX,
                 "a transaction carries, reads or writes at most " + LedgerLimits.TRANSACTION_BYTES_MAX + " bytes");
@@ -79,7 +94,7 @@ public final class StepRules {
         };
     }
 
-    static boolean isKey(String subject) {
+    public static boolean isKey(String subject) {
         return subject.charAt(0) != 0;
     }
 

@@ -14,7 +14,10 @@ import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.api.LedgerSwarm;
+import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.exchange.ExchangeMachine;
+import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.protocol.wire.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -139,6 +142,17 @@ public final class LedgerCluster implements AutoCloseable {
     Ledger at(String name) {
         await(name + " joins", () -> !status(name).ledger().isEmpty());
         return requireNonNull(running.get(name)).ledger();
+    }
+
+    LedgerPeer peer(String name) {
+        return AgentCard.FORMAT
+                .decode(requireNonNull(cards.get(name)).card().toArray())
+                .peer();
+    }
+
+    LedgerAdmin admin(String name) {
+        at(name);
+        return requireNonNull(running.get(name)).admin();
     }
 
     LedgerStatus status(String name) {

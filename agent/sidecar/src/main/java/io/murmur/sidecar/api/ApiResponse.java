@@ -70,6 +70,11 @@ final class ApiResponse {
         return new ApiResponse(200, "text/event-stream", new byte[0], stream);
     }
 
+    /** Makes an answer whose bytes are sent as they are produced. */
+    static ApiResponse download(Stream stream) {
+        return new ApiResponse(200, "application/octet-stream", new byte[0], stream);
+    }
+
     /** Makes the answer for a client that has the current version already. */
     static ApiResponse notModified() {
         return new ApiResponse(304, "", new byte[0], null);

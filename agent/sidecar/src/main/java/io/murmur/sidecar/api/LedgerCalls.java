@@ -4,8 +4,10 @@ import io.murmur.config.Span;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.sidecar.ledger.LedgerHost;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -47,6 +49,23 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
         } catch (CompletionException e) {
             throw refusal(e);
         }
+    }
+
+    /** Runs a part of a backup, a restore or an erasure. */
+    <T> T administer(Function<LedgerAdmin, T> call) throws Refused {
+        try {
+            return call.apply(host.admin());
+        } catch (LedgerException e) {
+            throw refusal(e);
+        }
+    }
+
+    /** Parses the id of a restore or a snapshot. */
+    static long id(String text, String of) throws Refused {
+        if (!text.matches("[0-9a-f]{16}")) {
+            throw new Refused(Problem.badRequest("the id of a " + of + " has 16 hexadecimal digits"));
+        }
+        return HexFormat.fromHexDigitsToLong(text);
     }
 
     private static Refused refusal(Throwable thrown) {

@@ -58,9 +58,13 @@ public final class LedgerDocuments {
      * @param keys in their order
      * @param next the {@code after} of the next page; absent on the last one
      * @param cursor the {@code since} of a watch that misses no later change
+     * @param snapshot the `snapshot` of the next page; present only if the request had one
      */
     public record LedgerKeysDocument(
-            List<LedgerKeyDocument> keys, @Nullable String next, String cursor) {}
+            List<LedgerKeyDocument> keys,
+            @Nullable String next,
+            String cursor,
+            @Nullable String snapshot) {}
 
     /**
      * A transaction of the ledger.

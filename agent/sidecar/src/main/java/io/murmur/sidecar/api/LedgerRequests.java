@@ -18,9 +18,11 @@ import io.murmur.sidecar.api.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.api.LedgerDocuments.ShardDocument;
 import io.murmur.sidecar.api.LedgerDocuments.TransactionResultDocument;
 import io.murmur.sidecar.ledger.LedgerRoots;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Answers one request about keys of the ledger. */
 record LedgerRequests(LedgerCalls calls, ApiRequest request) {
@@ -98,11 +100,23 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         int limit = Math.min(request.number(Parameter.LIMIT), LedgerLimits.PAGE_KEYS_MAX);
         String prefix = text(LedgerRoutes.PREFIX);
         String after = text(Parameter.AFTER);
-        LedgerPage page = calls.ask(ledger -> ledger.list(prefix, after, limit));
+        String snapshot = text(LedgerRoutes.SNAPSHOT);
+        if (snapshot.isEmpty()) {
+            return page(calls.ask(ledger -> ledger.list(prefix, after, limit)), null);
+        }
+        long id = snapshot.equals("new")
+                ? calls.administer(admin -> admin.snapshot(prefix))
+                : LedgerCalls.id(snapshot, "snapshot");
+        return page(
+                calls.administer(admin -> admin.list(id, after, limit)),
+                HexFormat.of().toHexDigits(id));
+    }
+
+    private static ApiResponse page(LedgerPage page, @Nullable String snapshot) {
         List<LedgerKeyDocument> keys =
                 page.values().stream().map(LedgerKeyDocument::of).toList();
         return ApiResponse.json(
-                200, new LedgerKeysDocument(keys, page.more() ? keys.getLast().key() : null, page.cursor()));
+                200, new LedgerKeysDocument(keys, page.more() ? keys.getLast().key() : null, page.cursor(), snapshot));
     }
 
     ApiResponse watch(long heartbeatNanos) throws Refused {

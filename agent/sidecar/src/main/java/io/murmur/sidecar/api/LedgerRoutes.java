@@ -27,6 +27,10 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
     static final Parameter DEADLINE =
             Parameter.query("deadline", "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`.");
     static final Parameter PREFIX = Parameter.query("prefix", "Only keys of the ledger that begin with this text.");
+    static final Parameter SNAPSHOT = Parameter.query(
+            "snapshot",
+            "`new` reads all pages at one moment. For the next pages, give this agent the `snapshot` of the first within"
+                    + " a minute.");
     static final Parameter VERSION =
             Parameter.query("version", "The version of a write to prove, even if the key has changed since.");
     static final Parameter TTL = new Parameter(
@@ -58,7 +62,7 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
     };
 
     List<Route> all() {
-        return Stream.of(ofOneKey(), ofManyKeys(), ofSessions(), ofLocks())
+        return Stream.of(ofOneKey(), ofManyKeys(), new BackupRoutes(node, host).all(), ofSessions(), ofLocks())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -98,9 +102,10 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
         return List.of(
                 Route.get("/v1/ledger", request -> keys(request).list())
                         .does("Lists keys of the ledger in their order, up to 1,000 a page.")
-                        .takes(PREFIX, Parameter.LIMIT, Parameter.AFTER, DEADLINE)
+                        .takes(PREFIX, Parameter.LIMIT, Parameter.AFTER, SNAPSHOT, DEADLINE)
                         .tells(LedgerKeysDocument.class)
-                        .refuses(READING),
+                        .refuses(READING)
+                        .refuses(ProblemKind.COMPACTED),
                 Route.post("/v1/ledger", request -> keys(request).transact())
                         .does("Takes all steps of a transaction at one moment, or none.")
                         .takes(DEADLINE)
@@ -196,7 +201,7 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
         return new LockRequests(calls, request);
     }
 
-    private LedgerCalls calls(ApiRequest request) throws Refused {
+    LedgerCalls calls(ApiRequest request) throws Refused {
         if (host == null) {
             throw new Refused(Problem.of(ProblemKind.NO_LEDGER, "set ledger.bind, or ask an agent that has it"));
         }

@@ -45,6 +45,7 @@ enum ProblemKind {
             "The agent's keys are in its configuration, and not in a `security.keyFile`."),
     CUT(409, "Agents would be cut off", "After that, some live agents would have no key in common with the others."),
     HELD(409, "The lock is held", "Other sessions held all its permits until `wait` was over."),
+    IN_USE(409, "The ledger is in use", "A restore without `replace` needs a ledger without keys and sessions."),
     COMPACTED(
             410,
             "These changes are no longer kept",

@@ -7,6 +7,7 @@ import io.murmur.sidecar.cli.Courier.Answer;
 import io.murmur.sidecar.cli.Courier.Question;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.channels.ClosedChannelException;
@@ -27,6 +28,8 @@ final class Client {
 
     /** Allows for a long value that another agent has to send first. */
     private static final Duration FETCH_PATIENCE = Duration.ofSeconds(40);
+
+    private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
 
     private final Courier courier;
     private final String base;
@@ -123,6 +126,34 @@ final class Client {
             throw failure(answer.status(), read(answer));
         }
         return answer.body();
+    }
+
+    /**
+     * Posts nothing, and copies a long answer as it arrives. Returns its length.
+     *
+     * @throws IOException only if {@code out} fails
+     */
+    long download(String path, OutputStream out) throws IOException {
+        Answer answer = ask("POST", path, new byte[0], Map.of(), DOWNLOAD_TIMEOUT);
+        if (answer.status() != 200) {
+            throw failure(answer.status(), read(answer));
+        }
+        try (InputStream body = answer.body()) {
+            long length = 0;
+            for (byte[] part = readPart(body); part.length > 0; part = readPart(body)) {
+                out.write(part);
+                length += part.length;
+            }
+            return length;
+        }
+    }
+
+    private byte[] readPart(InputStream body) {
+        try {
+            return body.readNBytes(64 << 10);
+        } catch (IOException e) {
+            throw new Failure(Failure.UNREACHABLE, "the agent at " + base + " has stopped sending");
+        }
     }
 
     private Answer ask(

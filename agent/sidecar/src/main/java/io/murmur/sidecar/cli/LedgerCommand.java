@@ -4,9 +4,7 @@ import io.murmur.sidecar.api.Documents;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.api.LedgerDocuments.TransactionResultDocument;
 import java.awt.Shape;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +26,11 @@ import picocli.CommandLine.Command;
             LedgerSessionsCommand.class,
             LedgerProofCommand.class,
             LedgerVerifyCommand.class,
-            LedgerStatusCommand.class
+            LedgerStatusCommand.class,
+            LedgerBackupCommand.class,
+            LedgerRestoreCommand.class,
+            LedgerRecoverCommand.class,
+            LedgerEraseCommand.class
         })
 final class LedgerCommand extends ApiCommand {
     @Override
@@ -42,11 +44,6 @@ final class LedgerCommand extends ApiCommand {
 
     static Map<String, String> expecting(@Nullable Long version) {
         return version == null ? Map.of() : Map.of("If-Match", "\"" + version + "\"");
-    }
-
-    /** Reads a file, or standard input for {@code -}. */
-    static byte[] input(String file) throws IOException {
-        return file.equals("-") ? System.in.readAllBytes() : content(Path.of(file));
     }
 
     /** Returns a key for people. */

@@ -9,6 +9,7 @@ import io.murmur.ledger.api.LedgerRoot;
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.node.LedgerNode;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.health.Trouble;
@@ -99,7 +100,8 @@ public final class LedgerHost implements AutoCloseable {
                         Duration.ofNanos(knobs.electionTimeout().nanos()),
                         Duration.ofNanos(knobs.deadline().nanos()),
                         Duration.ofNanos(knobs.replaceAfter().nanos()),
-                        knobs.snapshotEntries()));
+                        knobs.snapshotEntries(),
+                        Duration.ofNanos(config.store().eraseAfter().nanos())));
     }
 
     private void observe(LedgerEvent event) {
@@ -121,6 +123,10 @@ public final class LedgerHost implements AutoCloseable {
     /** Asks the replicas of all shards for their state, and waits for them. */
     public LedgerStatus inspect() {
         return member.inspect();
+    }
+
+    public LedgerAdmin admin() {
+        return member.admin();
     }
 
     public LedgerRoots roots() {

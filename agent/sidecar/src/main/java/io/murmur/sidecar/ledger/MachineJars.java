@@ -13,7 +13,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 
 /** Finds the state machines that an agent runs. */
-final class MachineJars {
+public final class MachineJars {
     private MachineJars() {}
 
     /**
@@ -21,7 +21,7 @@ final class MachineJars {
      *
      * @throws IllegalArgumentException if a jar provides none, or two machines have one name
      */
-    static List<LedgerMachine> load(List<String> jars) {
+    public static List<LedgerMachine> load(List<String> jars) {
         List<LedgerMachine> machines = new ArrayList<>(List.of(new ExchangeMachine()));
         jars.forEach(jar -> machines.addAll(provided(jar)));
         List<String> names = machines.stream().map(LedgerMachine::name).toList();

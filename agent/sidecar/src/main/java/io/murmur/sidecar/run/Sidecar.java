@@ -37,6 +37,7 @@ import java.lang.System.Logger;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -241,7 +242,11 @@ public final class Sidecar implements AutoCloseable {
         long contentBytesMax = room.contentBytes();
         return config.store().dataDir().isEmpty()
                 ? new EphemeralStore(contentBytesMax)
-                : DiskStore.open(Path.of(config.store().dataDir()), contentBytesMax, troubles);
+                : DiskStore.open(
+                        Path.of(config.store().dataDir()),
+                        contentBytesMax,
+                        Duration.ofNanos(config.store().eraseAfter().nanos()),
+                        troubles);
     }
 
     private static void abandon(

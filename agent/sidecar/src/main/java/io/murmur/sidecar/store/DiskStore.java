@@ -1,5 +1,6 @@
 package io.murmur.sidecar.store;
 
+import io.murmur.config.Config;
 import io.murmur.hierarchical.decision.DecisionStore;
 import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.protocol.merkle.Hasher;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +57,8 @@ public final class DiskStore implements Store, Saver.Memory {
     private Map<Long, byte[]> safe = Map.of();
     private @Nullable Supplier<SavedState> agent;
 
-    private DiskStore(DataDirectory folder, StoreFile file, long contentBytesMax, Troubles troubles)
+    private DiskStore(
+            DataDirectory folder, StoreFile file, long contentBytesMax, Duration eraseAfter, Troubles troubles)
             throws CorruptException {
         Hasher hasher = new Hasher();
         facts = new HashMap<>(file.facts);
@@ -66,7 +69,7 @@ public final class DiskStore implements Store, Saver.Memory {
         restored = restore(file, hasher);
         keeper = new StoredElections(elections, facts, this::safe, this);
         decisions = new DecisionMemory(file.decisions, () -> await(VOTE_MILLIS));
-        saver = new Saver(folder, file, this, troubles);
+        saver = new Saver(folder, file, this, troubles, eraseAfter);
     }
 
     /**
@@ -75,11 +78,22 @@ public final class DiskStore implements Store, Saver.Memory {
      * @param troubles is told when the disk fails
      */
     public static DiskStore open(Path directory, long contentBytesMax, Troubles troubles) throws StoreException {
-        return open(new DataDirectory(directory, ""), contentBytesMax, troubles);
+        return open(
+                directory,
+                contentBytesMax,
+                Duration.ofNanos(Config.DEFAULT.store().eraseAfter().nanos()),
+                troubles);
     }
 
-    static DiskStore open(DataDirectory folder, long contentBytesMax, Troubles troubles) throws StoreException {
-        DiskStore store = use(folder, file -> new DiskStore(folder, file, contentBytesMax, troubles));
+    /** Opens a store whose file holds a deleted value for {@code eraseAfter} at most. */
+    public static DiskStore open(Path directory, long contentBytesMax, Duration eraseAfter, Troubles troubles)
+            throws StoreException {
+        return open(new DataDirectory(directory, ""), contentBytesMax, eraseAfter, troubles);
+    }
+
+    static DiskStore open(DataDirectory folder, long contentBytesMax, Duration eraseAfter, Troubles troubles)
+            throws StoreException {
+        DiskStore store = use(folder, file -> new DiskStore(folder, file, contentBytesMax, eraseAfter, troubles));
         store.saver.start();
         return store;
     }

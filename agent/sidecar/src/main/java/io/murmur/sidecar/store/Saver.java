@@ -61,6 +61,7 @@ final class Saver {
     private final DataDirectory folder;
     private final Troubles troubles;
     private final Memory memory;
+    private final RewriteSchedule rewrites;
     private final Thread thread;
 
     // used by the thread only
@@ -77,7 +78,8 @@ final class Saver {
     private boolean busy;
     private long busySinceNanos;
 
-    Saver(DataDirectory folder, StoreFile file, Memory memory, Troubles troubles) {
+    Saver(DataDirectory folder, StoreFile file, Memory memory, Troubles troubles, Duration eraseAfter) {
+        this.rewrites = new RewriteSchedule(eraseAfter);
         this.folder = folder;
         this.file = file;
         this.memory = memory;
@@ -204,9 +206,25 @@ final class Saver {
                 open.tidy();
                 synced = open.version() == version;
             }
+            if (round.phase == Phase.RUNS && memory.isWhole() && rewrites.begin(open.createdMillis())) {
+                rewrite(open);
+            }
         } catch (IOException | RuntimeException e) {
             fail(round, e);
         }
+    }
+
+    /** Replaces the file with one that has only the present data. MVStore leaves old values in the space that it frees. */
+    private void rewrite(StoreFile old) throws IOException {
+        try {
+            file = create(folder, memory);
+        } catch (IOException | RuntimeException e) {
+            Files.deleteIfExists(folder.draft());
+            throw new IOException("its file cannot be rewritten to erase deleted values: " + StoreException.why(e));
+        }
+        old.abandon();
+        synced = false;
+        Files.deleteIfExists(folder.damaged());
     }
 
     private StoreFile reopen() throws IOException {
@@ -231,6 +249,7 @@ final class Saver {
         StoreFile draft = new StoreFile(folder.name(folder.draft()));
         try {
             memory.write(draft);
+            draft.created(System.currentTimeMillis());
             draft.commit();
             draft.sync();
             draft.close();

@@ -53,6 +53,7 @@ final class StoreFile {
     private final MVMap<byte[], byte[]> peers;
     private final MVMap<Long, byte[]> dead;
     private final MVMap<byte[], byte[]> contents;
+    private final MVMap<String, Long> times;
     /** The state that the maps hold. Null until the maps were compared with it. */
     private @Nullable State state;
 
@@ -79,6 +80,16 @@ final class StoreFile {
         contents = file.openMap("contents");
         elections = file.openMap("elections");
         decisions = file.openMap("decisions");
+        times = file.openMap("times");
+    }
+
+    /** Returns when the file was created, by the wall clock. Returns 0 for a file of an older release. */
+    long createdMillis() {
+        return times.getOrDefault("created", 0L);
+    }
+
+    void created(long epochMillis) {
+        times.put("created", epochMillis);
     }
 
     /** Returns the version of the file. Each commit makes the next one. */

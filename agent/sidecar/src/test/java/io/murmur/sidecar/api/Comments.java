@@ -31,6 +31,7 @@ final class Comments {
             FOLDER.resolve("Documents.java"),
             FOLDER.resolve("BatchDocuments.java"),
             FOLDER.resolve("LedgerDocuments.java"),
+            FOLDER.resolve("BackupDocuments.java"),
             FOLDER.resolve("LockDocuments.java"),
             FOLDER.resolve("TreeDocuments.java"),
             FOLDER.resolve("DecisionDocuments.java"),

@@ -71,6 +71,7 @@ class ContractIT {
                 .replace("{tag}", "role")
                 .replace("{id}", "0")
                 .replace("{session}", "0")
+                .replace("{restore}", "0")
                 .replace("{lock}", "0")
                 .replace("{name}", "deploy")
                 .replace("{question}", "0")

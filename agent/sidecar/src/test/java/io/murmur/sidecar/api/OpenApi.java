@@ -172,6 +172,7 @@ final class OpenApi {
                         "The id of the question, or as much of its beginning as no other question has.";
                     case "{service}" -> "The name of the service.";
                     case "{session}" -> "The id of the session.";
+                    case "{restore}" -> "The id of the restore.";
                     case "{lock}" -> "The name of the lock.";
                     case "{tag}" -> "The name of the tag.";
                     case "{voter}" -> "The name or id of the voter.";

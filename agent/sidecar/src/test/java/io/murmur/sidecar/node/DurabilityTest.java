@@ -76,6 +76,7 @@ class DurabilityTest {
     }
 
     private Durability promise(Sync sync, WhenFailed whenFailed, Store store) {
-        return new Durability(new Config.Store("somewhere", Span.parse("1s"), sync, whenFailed), store, troubles);
+        return new Durability(
+                new Config.Store("somewhere", Span.parse("1s"), sync, whenFailed, Span.parse("1h")), store, troubles);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.store;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,7 +18,9 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +67,39 @@ class DiskStoreTest {
         }
         try (DiskStore store = open()) {
             assertEquals(List.of(), store.restored().entries());
+        }
+    }
+
+    @Test
+    void aDeletedValueLeavesTheFileInTimeAndTheRestStays() throws StoreException, IOException {
+        String secret = "the-deleted-secret";
+        State before = Memories.state(100, 1).apply(List.of(Memories.entry(2, "a", secret)));
+        State after =
+                before.apply(List.of(Entry.tombstone(new Origin(3, 1, Scope.SWARM), Memories.bytes("a"), hasher)));
+        long id;
+        try (DiskStore store = open()) {
+            id = store.owner().id();
+            store.incarnation(7);
+            hold(store, before, 2);
+            hold(store, after, 3);
+        }
+        assertTrue(Files.readString(file(), ISO_8859_1).contains(secret));
+        Files.copy(file(), directory.resolve("agent.mv.damaged"));
+
+        DiskStore store = DiskStore.open(directory, CONTENTS_MAX, Duration.ZERO, new Troubles());
+        hold(store, after, 3);
+        store.saved().join();
+        store.abandon();
+
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.toList()) {
+                assertFalse(Files.readString(file, ISO_8859_1).contains(secret), file::toString);
+            }
+        }
+        try (DiskStore again = open()) {
+            assertEquals(id, again.owner().id());
+            assertEquals(7, again.restored().incarnation());
+            assertEquals(after, Memories.EMPTY.apply(again.restored().entries()));
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
@@ -39,7 +40,7 @@ public final class FaultyDisk extends FilePathWrapper {
 
     /** A store on such a disk. */
     public static DiskStore store(Path directory, Troubles troubles) throws StoreException {
-        return DiskStore.open(folder(directory), 1 << 20, troubles);
+        return DiskStore.open(folder(directory), 1 << 20, Duration.ofDays(1), troubles);
     }
 
     private static DataDirectory folder(Path directory) {

@@ -1,0 +1,103 @@
+package io.murmur.ledger.backup;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.link.AdminReply;
+import io.murmur.ledger.link.AdminRequest;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.request.RequestTerms;
+import io.murmur.ledger.request.ShardCalls;
+import io.murmur.ledger.request.ShardRoutes;
+import io.murmur.ledger.state.ShardAnswer;
+import io.murmur.ledger.state.ShardCommand;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * How an agent reaches the shards of its ledger and their replicas. All methods block, and fail with a {@link
+ * LedgerException}.
+ *
+ * @param deadline how long a shard is tried
+ */
+public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, Agents agents, Duration deadline) {
+    static final String OLD_OR_DOWN = "does not respond, or runs an older release";
+    private static final long RETRY_NANOS = 50_000_000;
+
+    /** The agents of the ledger. */
+    public interface Agents {
+        /** Sends a request and waits. Any failure counts as declined. */
+        PeerReply ask(LedgerPeer peer, int shard, AdminRequest request);
+
+        /** Returns the live agents, any of which may be given a replica. */
+        List<LedgerPeer> alive();
+
+        /** Returns the agents, live or not, that say they have a replica of a shard. */
+        List<LedgerPeer> holders(int shard);
+    }
+
+    static void pause() {
+        LockSupport.parkNanos(RETRY_NANOS);
+    }
+
+    static LedgerException unavailable(String message) {
+        return new LedgerException(LedgerException.Reason.UNAVAILABLE, message);
+    }
+
+    /** Runs an action for all items at once. It waits for all of them, also if one fails. */
+    static <I, T> List<T> each(Collection<I> items, Function<I, T> action) {
+        List<CompletableFuture<T>> results = items.stream()
+                .map(item -> CompletableFuture.supplyAsync(() -> action.apply(item), Thread::startVirtualThread))
+                .toList();
+        await(CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new)));
+        return results.stream().map(CompletableFuture::join).toList();
+    }
+
+    <T> List<T> eachShard(Function<Integer, T> action) {
+        return each(IntStream.range(0, charter.shards()).boxed().toList(), action);
+    }
+
+    ShardAnswer submit(int shard, ShardCommand command) {
+        return await(calls.submit(shard, command, RequestTerms.within(deadline)));
+    }
+
+    /** Commits an entry, and then asks the leader. So its answer covers every write that was acknowledged before. */
+    AdminReply.Described describe(int shard) {
+        submit(shard, new ShardCommand.Mark());
+        PeerRequest.Body request = new PeerRequest.Admin(new AdminRequest.Describe());
+        for (long end = System.nanoTime() + deadline.toNanos(); System.nanoTime() - end < 0; pause()) {
+            PeerReply reply = routes.send(shard, request, deadline)
+                    .exceptionally(_ -> new PeerReply.Declined(OLD_OR_DOWN))
+                    .join();
+            if (reply instanceof PeerReply.Admin(AdminReply.Described described)) {
+                return described;
+            }
+        }
+        throw unavailable("the leader of shard " + shard + " " + OLD_OR_DOWN);
+    }
+
+    <T extends AdminReply> T ask(LedgerPeer peer, int shard, AdminRequest request, Class<T> expected) {
+        return switch (agents.ask(peer, shard, request)) {
+            case PeerReply.Admin(AdminReply reply) when expected.isInstance(reply) -> expected.cast(reply);
+            case PeerReply.Rejected rejected -> throw new LedgerException(rejected.reason(), rejected.message());
+            case PeerReply.Declined(String why) ->
+                throw unavailable("shard " + shard + " is unavailable at " + peer.name() + ": " + why);
+            default -> throw unavailable("shard " + shard + " has changed its leader");
+        };
+    }
+
+    private static <T> T await(CompletableFuture<T> future) {
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            throw LedgerException.of(e);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.murmur.ledger.backup;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerSettings;
+import io.murmur.ledger.link.AdminReply;
+import io.murmur.ledger.link.AdminRequest;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.ShardReplica;
+import io.murmur.ledger.state.ShardState;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** This agent's part in the backups, restores and erasures of one shard. */
+public final class ReplicaAdmin {
+    private final LedgerPeer self;
+    private final Supplier<Optional<ShardReplica>> replica;
+    private final CutKeeper cuts = new CutKeeper();
+    private final ReplicaEraser eraser;
+
+    /**
+     * Makes the part of one shard.
+     *
+     * @param replica returns the replica while one runs here
+     */
+    public ReplicaAdmin(
+            LedgerSettings settings,
+            AdminLinks links,
+            LedgerPeer self,
+            int shard,
+            Supplier<Optional<ShardReplica>> replica) {
+        this.self = self;
+        this.replica = replica;
+        this.eraser = new ReplicaEraser(
+                links,
+                RaftHost.folder(settings.directory(), links.charter(), shard),
+                settings.pacing().eraseAfter(),
+                replica);
+    }
+
+    /** Answers a request. It may block for seconds. */
+    public PeerReply answer(AdminRequest request) {
+        return switch (request) {
+            case AdminRequest.Probe _ -> new PeerReply.Admin(new AdminReply.Confirmed());
+            case AdminRequest.Describe _ -> atLeader(this::describe);
+            case AdminRequest.Hold hold -> atLeader(leader -> cuts.hold(leader, hold));
+            case AdminRequest.Resume resume -> atLeader(leader -> cuts.resume(leader, resume));
+            case AdminRequest.ReadCut read -> new PeerReply.Admin(cuts.read(read));
+            case AdminRequest.DropCut(long cut) -> new PeerReply.Admin(cuts.drop(cut));
+            case AdminRequest.Erase(long index) ->
+                replica.get().isPresent()
+                        ? new PeerReply.Admin(eraser.request(index))
+                        : new PeerReply.Rejected(LedgerException.Reason.UNAVAILABLE, "its replica is not running");
+        };
+    }
+
+    private PeerReply atLeader(Function<ShardReplica, AdminReply> action) {
+        return replica.get()
+                .filter(running -> running.group().isLedHere())
+                .<PeerReply>map(leader -> new PeerReply.Admin(action.apply(leader)))
+                .orElse(new PeerReply.Declined("it is not the leader"));
+    }
+
+    private AdminReply describe(ShardReplica leader) {
+        return new AdminReply.Described(
+                self, leader.group().members(), leader.group().commitIndex(), leader.read(ShardState::counter));
+    }
+
+    /** Delays a leader's response while a cut is being taken. Every response that shows the shard's state passes here. */
+    public CompletableFuture<PeerReply> afterHolds(PeerReply response) {
+        return cuts.afterHolds(response);
+    }
+
+    /** Frees the cuts that their readers have left. */
+    public void expire() {
+        cuts.expire();
+    }
+
+    /** Erases deleted values if that is due or was requested. One thread calls it, several times a second. */
+    public void erase() throws IOException {
+        eraser.run();
+    }
+}

@@ -1,0 +1,202 @@
+package io.murmur.ledger.backup;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.ledger.api.LedgerStep;
+import io.murmur.ledger.format.FramedFiles;
+import io.murmur.ledger.format.RecordFormat;
+import io.murmur.ledger.link.AdminReply;
+import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.ShardReplica;
+import io.murmur.ledger.state.OpenTransaction;
+import io.murmur.ledger.state.ShardCommand;
+import io.murmur.ledger.state.ShardState;
+import io.murmur.protocol.wire.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * Removes deleted and overwritten values from the folder of one replica.
+ *
+ * <p>Such a value is in the log, and in a snapshot as a row, a change or an answer that is kept for retries. Ratis
+ * deletes only closed segments, so the eraser fills the open one with commands that change nothing. Then it forgets the
+ * changes and answers, and takes a snapshot.
+ */
+final class ReplicaEraser {
+    /** The last erasure: when it was, and the position of the changes then. It survives restarts. */
+    record LastErasure(long epochMillis, long position) {}
+
+    private static final RecordFormat<LastErasure> FORMAT = new RecordFormat<>(LastErasure.class);
+    private static final String FILE = "erased";
+    private static final long TIMEOUT_NANOS = 60_000_000_000L;
+
+    /** Connected watches and retries get past the changes and answers in this time, before they are forgotten. */
+    private static final long GRACE_NANOS = 1_000_000_000;
+
+    private final AdminLinks links;
+    private final Path folder;
+    private final long periodMillis;
+    private final Supplier<Optional<ShardReplica>> running;
+    private final AtomicLong requestedIndex = new AtomicLong(-1);
+    private volatile long erasedIndex = -1;
+    private volatile String progress = "it has not begun";
+    private long restores;
+
+    ReplicaEraser(AdminLinks links, Path folder, Duration eraseAfter, Supplier<Optional<ShardReplica>> running) {
+        this.links = links;
+        this.folder = folder;
+        this.periodMillis = eraseAfter.toMillis() / 3;
+        this.running = running;
+    }
+
+    AdminReply request(long index) {
+        requestedIndex.accumulateAndGet(index, Math::max);
+        return erasedIndex >= index ? new AdminReply.Confirmed() : new AdminReply.Pending(progress);
+    }
+
+    /**
+     * Erases on request, and three times in the stated time. A periodic erasure forgets only the changes from before the last
+     * one, so that watches can still resume.
+     */
+    void run() throws IOException {
+        ShardReplica replica = running.get().orElse(null);
+        if (replica == null || replica.group().leader().isEmpty()) {
+            progress = "it knows no leader";
+            return;
+        }
+        try {
+            long requested = requestedIndex.get();
+            long restored = replica.read(ShardState::restores);
+            if (requested > erasedIndex) {
+                erase(replica, requested, Long.MAX_VALUE);
+                erasedIndex = requested;
+            } else if (restored > restores) {
+                // An agent of an older release could not replay the restore, so it must get a snapshot if it joins.
+                erase(replica, -1, 0);
+            } else {
+                LastErasure last = last(replica);
+                if (Math.abs(System.currentTimeMillis() - last.epochMillis()) >= periodMillis) {
+                    erase(replica, -1, last.position());
+                }
+            }
+            restores = restored;
+        } catch (IOException | LedgerException e) {
+            progress = RaftHost.describe(e);
+            if (isRunning(replica)) {
+                throw e;
+            }
+        }
+    }
+
+    private void erase(ShardReplica replica, long index, long positionMax) throws IOException {
+        long epochMillis = System.currentTimeMillis();
+        await(replica, "it is behind its leader", () -> applied(replica) >= index);
+        await(
+                replica,
+                "it keeps damaged files until it has healed",
+                () -> replica.damage().isEmpty());
+        // A deletion is acknowledged before the participants of its transaction have applied it.
+        List<OpenTransaction> open = replica.read(ShardState::transactions);
+        await(
+                replica,
+                "a transaction is still open",
+                () -> Collections.disjoint(open, replica.read(ShardState::transactions)));
+        long began = System.nanoTime();
+        long position = replica.read(ShardState::position);
+        long nowMillis = replica.read(ShardState::nowMillis);
+        long through = applied(replica);
+        closeSegment(replica, through);
+        await(replica, "it waits for watches", () -> System.nanoTime() - began > GRACE_NANOS);
+        replaceSnapshot(replica, Math.min(position, positionMax), nowMillis);
+        await(
+                replica,
+                "its old log is still there",
+                () -> ReplicaFiles.segments(folder).stream().allMatch(segment -> segment.start() > through));
+        ReplicaFiles.deleteTransfers(folder, epochMillis);
+        save(new LastErasure(epochMillis, position));
+    }
+
+    /** Appends to the log until this replica has applied an entry of a segment that begins after an index. */
+    private void closeSegment(ShardReplica replica, long index) throws IOException {
+        byte[] filling = new byte[LedgerLimits.VALUE_BYTES_MAX];
+        Arrays.fill(filling, (byte) '.');
+        ShardCommand padding = new ShardCommand.Run(
+                Collections.nCopies(3, new LedgerStep.ExpectValue("\0padding", Bytes.of(filling))));
+        await(replica, "its log has not begun a new segment", () -> {
+            long applied = applied(replica);
+            if (ReplicaFiles.segments(folder).stream()
+                    .anyMatch(each -> each.start() > index && each.start() <= applied)) {
+                return true;
+            }
+            links.submit(replica.shard(), padding);
+            await(replica, "it is behind its leader", () -> applied(replica) > applied);
+            return false;
+        });
+    }
+
+    private void replaceSnapshot(ShardReplica replica, long position, long nowMillis) throws IOException {
+        ShardState cleaned = replica.read(state -> {
+            state.forget(position, nowMillis);
+            return state;
+        });
+        // Only a snapshot at a later index was surely taken after this.
+        long applied = applied(replica);
+        links.submit(replica.shard(), new ShardCommand.Mark());
+        await(replica, "it is behind its leader", () -> applied(replica) > applied);
+        await(replica, "it has no new snapshot", () -> {
+            replica.compact(1);
+            return ReplicaFiles.snapshots(folder).stream().allMatch(snapshot -> snapshot.index() > applied);
+        });
+        if (!replica.read(cleaned::equals)) {
+            throw new IOException("the leader has sent a snapshot meanwhile");
+        }
+    }
+
+    private interface Condition {
+        boolean holds() throws IOException;
+    }
+
+    private void await(ShardReplica replica, String otherwise, Condition condition) throws IOException {
+        for (long end = System.nanoTime() + TIMEOUT_NANOS; !condition.holds(); AdminLinks.pause()) {
+            progress = otherwise;
+            if (!isRunning(replica) || System.nanoTime() - end > 0) {
+                throw new IOException(otherwise);
+            }
+        }
+    }
+
+    private boolean isRunning(ShardReplica replica) {
+        return running.get().filter(replica::equals).isPresent();
+    }
+
+    private static long applied(ShardReplica replica) {
+        return replica.status().appliedIndex();
+    }
+
+    /** A new replica begins its first period now. A damaged note makes the erasure due. */
+    private LastErasure last(ShardReplica replica) throws IOException {
+        if (!Files.exists(folder.resolve(FILE))) {
+            save(new LastErasure(System.currentTimeMillis(), replica.read(ShardState::position)));
+        }
+        try {
+            return FramedFiles.read(folder.resolve(FILE), FORMAT).getFirst();
+        } catch (IOException | NoSuchElementException _) {
+            return new LastErasure(0, Long.MAX_VALUE);
+        }
+    }
+
+    private void save(LastErasure erasure) throws IOException {
+        Path draft = folder.resolve(FILE + ".draft");
+        FramedFiles.write(draft, FORMAT, List.of(erasure));
+        FramedFiles.publish(draft, folder.resolve(FILE));
+    }
+}

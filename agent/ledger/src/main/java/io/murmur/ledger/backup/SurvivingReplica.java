@@ -1,0 +1,125 @@
+package io.murmur.ledger.backup;
+
+import io.murmur.ledger.api.LedgerMachine;
+import io.murmur.ledger.format.FramedFiles;
+import io.murmur.ledger.raft.LogSegmentFile;
+import io.murmur.ledger.state.LogBatch;
+import io.murmur.ledger.state.ShardCommand;
+import io.murmur.ledger.state.ShardState;
+import io.murmur.ledger.state.SnapshotPiece;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+
+/** What can be read of one replica whose agent is not running: its snapshot, and its log up to the first damage. */
+final class SurvivingReplica {
+    private final Path folder;
+    private final Optional<ReplicaFiles.Snapshot> snapshot;
+    private final List<LogSegmentFile> segments;
+    private long term;
+    private long index;
+    private long writtenMillis;
+    private String damage = "";
+
+    /**
+     * Reads the folder once, to find where its log ends.
+     *
+     * @param commits takes each transaction over several shards that the log shows to have committed
+     * @throws IOException if nothing of it can be used
+     */
+    SurvivingReplica(Path folder, LongConsumer commits) throws IOException {
+        this.folder = folder;
+        snapshot = ReplicaFiles.snapshots(folder).stream().findFirst();
+        segments = ReplicaFiles.segments(folder);
+        if (snapshot.isPresent()) {
+            FramedFiles.read(snapshot.get().file(), SnapshotPiece.FORMAT);
+            writtenMillis = snapshot.get().file().toFile().lastModified();
+        }
+        walk((batch, _) -> batch.parcels().stream()
+                .flatMap(parcel -> parcel.commands().stream())
+                .forEach(command -> {
+                    if (command instanceof ShardCommand.Finish(long id, boolean commit) && commit) {
+                        commits.accept(id);
+                    } else if (command instanceof ShardCommand.Forget(long id)) {
+                        commits.accept(id);
+                    }
+                }));
+        if (index < 0) {
+            throw new IOException(folder + " has no snapshot, and its log does not begin with the first entry");
+        }
+    }
+
+    /** Applies every entry. The last ones may never have been committed, but any of them may have been acknowledged. */
+    ShardState replay(List<LedgerMachine> machines, long bytesMax) throws IOException {
+        ShardState state = new ShardState(
+                machines,
+                bytesMax,
+                snapshot.isEmpty() ? List.of() : FramedFiles.read(snapshot.get().file(), SnapshotPiece.FORMAT));
+        try {
+            walk(state::apply);
+        } catch (IllegalStateException e) {
+            throw new IOException(folder + ": " + e.getMessage() + "; name its jar with --machine");
+        }
+        return state;
+    }
+
+    private void walk(ObjLongConsumer<LogBatch> batches) throws IOException {
+        term = snapshot.map(ReplicaFiles.Snapshot::term).orElse(0L);
+        index = snapshot.map(ReplicaFiles.Snapshot::index).orElse(-1L);
+        damage = "";
+        for (LogSegmentFile segment : segments) {
+            if (segment.start() > index + 1) {
+                damage = "its log lacks the entries " + (index + 1) + " to " + (segment.start() - 1);
+                return;
+            }
+            writtenMillis = Math.max(writtenMillis, segment.file().toFile().lastModified());
+            String name = segment.file().toFile().getName();
+            try {
+                damage = switch (segment.scan(entry -> take(entry, batches)).tail()) {
+                    case CLEAN -> "";
+                    case TORN -> name + " ends in an unfinished write";
+                    case DAMAGED -> name + " is damaged";
+                };
+            } catch (IllegalArgumentException _) {
+                damage = name + " has an entry of a newer release";
+                return;
+            }
+        }
+        if (damage.isEmpty() && Files.exists(folder.resolve("damaged"))) {
+            damage = "its agent has cut a damaged log, so acknowledged writes may be missing";
+        }
+    }
+
+    private void take(LogEntryProto entry, ObjLongConsumer<LogBatch> batches) {
+        if (entry.getIndex() == index + 1 && entry.getTerm() >= term) {
+            if (entry.hasStateMachineLogEntry()) {
+                byte[] data = entry.getStateMachineLogEntry().getLogData().toByteArray();
+                batches.accept(LogBatch.FORMAT.decode(data), entry.getTerm());
+            }
+            term = entry.getTerm();
+            index = entry.getIndex();
+        }
+    }
+
+    long term() {
+        return term;
+    }
+
+    long index() {
+        return index;
+    }
+
+    long writtenMillis() {
+        return writtenMillis;
+    }
+
+    /** Returns why the log may end too early, or empty. */
+    String damage() {
+        return damage;
+    }
+}
