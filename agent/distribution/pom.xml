@@ -116,7 +116,6 @@
               <artifactSet>
                 <excludes>
                   <exclude>info.picocli:picocli</exclude>
-                  <exclude>com.google.protobuf:*</exclude>
                   <exclude>com.google.errorprone:*</exclude>
                 </excludes>
               </artifactSet>
@@ -133,7 +132,7 @@
                     <exclude>META-INF/MANIFEST.MF</exclude>
                   </excludes>
                 </filter>
-                <!-- Of Bouncy Castle only Blake3 and Ed25519 run, which need none of its providers. -->
+                <!-- Murmur calls the algorithms and ASN.1 classes of Bouncy Castle directly, and needs none of its providers. -->
                 <filter>
                   <artifact>org.bouncycastle:*</artifact>
                   <excludes>
