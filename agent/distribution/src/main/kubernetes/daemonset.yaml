@@ -1,6 +1,8 @@
 # One agent on each node, which the pods of that node use by its address (status.hostIP), port 7947.
-# The swarm's key comes first:
-#   head -c 32 /dev/urandom | base64 > swarm.key && kubectl create secret generic murmur --from-file=swarm.key
+# A hostPort needs a namespace at the pod security level "privileged". The Helm chart does without one.
+# The swarm's key and the API's tokens come first:
+#   (umask 077; head -c 32 /dev/urandom | base64 > swarm.key; murmur token apps write > apps.token)
+#   kubectl create secret generic murmur --from-file=swarm.key --from-file=murmur.tokens
 apiVersion: v1
 kind: Service
 metadata:
@@ -23,6 +25,7 @@ spec:
     metadata:
       labels: {app: murmur}
     spec:
+      automountServiceAccountToken: false
       terminationGracePeriodSeconds: 30   # an agent that stops tells the others first
       securityContext:
         runAsNonRoot: true
@@ -30,23 +33,28 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: agent
-          image: murmur:0.1.0-SNAPSHOT
+          image: localhost/murmur:0.1.0-SNAPSHOT
           env:
             - name: MURMUR_AGENT_NAME
               valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
             - {name: MURMUR_AGENT_BIND, value: "0.0.0.0:7946"}
             - {name: MURMUR_AGENT_JOIN, value: "murmur:7946"}
+            - {name: MURMUR_API_BIND, value: "0.0.0.0:7947"}
+            - {name: MURMUR_API_EXPOSED, value: "true"}
+            - name: MURMUR_API_TOKENS   # everything that reaches the node reaches this port
+              value: /etc/murmur/murmur.tokens
             - {name: MURMUR_API_HEALTH, value: "0.0.0.0:7948"}   # tells health and nothing else
             - {name: MURMUR_SECURITY_KEY_FILE, value: /etc/murmur/swarm.key}
           ports:
             - {name: gossip, containerPort: 7946, protocol: UDP}
+            - {name: api, containerPort: 7947, hostPort: 7947}
             - {name: health, containerPort: 7948}
           startupProbe: {httpGet: {path: /v1/health/live, port: health}, periodSeconds: 1, failureThreshold: 30}
           livenessProbe: {httpGet: {path: /v1/health/live, port: health}}
           readinessProbe: {httpGet: {path: /v1/health/ready, port: health}}
           resources:
             requests: {cpu: 20m, memory: 96Mi}
-            limits: {memory: 256Mi}   # a quarter of it is for entries and work
+            limits: {memory: 256Mi}   # a quarter of it is the heap
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

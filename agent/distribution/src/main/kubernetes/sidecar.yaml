@@ -1,5 +1,6 @@
 # An agent beside each copy of an application, in the same pod: the application asks it at http://127.0.0.1:7947.
-# The service and the secret are those of daemonset.yaml.
+# It meets the pod security level "restricted". The swarm's key comes first:
+#   (umask 077; head -c 32 /dev/urandom | base64 > swarm.key) && kubectl create secret generic murmur --from-file=swarm.key
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -14,10 +15,12 @@ spec:
     spec:
       terminationGracePeriodSeconds: 30
       securityContext:
+        runAsNonRoot: true
         fsGroup: 65532
+        seccompProfile: {type: RuntimeDefault}
       initContainers:
         - name: murmur
-          image: murmur:0.1.0-SNAPSHOT
+          image: localhost/murmur:0.1.0-SNAPSHOT
           restartPolicy: Always   # a sidecar: it starts before the application and ends after it
           env:
             - name: MURMUR_AGENT_NAME
@@ -35,7 +38,6 @@ spec:
             requests: {cpu: 20m, memory: 96Mi}
             limits: {memory: 256Mi}
           securityContext:
-            runAsNonRoot: true
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
@@ -47,6 +49,9 @@ spec:
           image: shop:1
           env:
             - {name: MURMUR_API, value: "http://127.0.0.1:7947"}
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
       volumes:
         - name: data   # each copy is a new member: what must stay is at the others
           emptyDir: {}

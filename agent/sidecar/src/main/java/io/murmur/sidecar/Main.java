@@ -9,6 +9,10 @@ public final class Main {
 
     public static void main(String[] arguments) {
         System.setProperty(LastingLog.PROPERTY, LastingLog.class.getName());
+        // The launcher reads this variable, and the container image has no shell to run the launcher.
+        if (Boolean.getBoolean("murmur.image") && System.getenv("MURMUR_JAVA_OPTS") != null) {
+            System.err.println("murmur: MURMUR_JAVA_OPTS has no effect in this image; set JDK_JAVA_OPTIONS instead");
+        }
         System.exit(Murmur.run(arguments));
     }
 }
