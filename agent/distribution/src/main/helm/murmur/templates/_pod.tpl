@@ -1,0 +1,97 @@
+{{/* The pod template of a component. Takes `root` and `component`, which is "agent" or "ledger". */}}
+{{- define "murmur.pod" -}}
+{{- $values := .root.Values }}
+{{- $own := get $values .component }}
+{{- $ledger := eq .component "ledger" -}}
+metadata:
+  labels:
+    {{- include "murmur.labels" .root | nindent 4 }}
+    app.kubernetes.io/component: {{ .component }}
+  annotations:
+    # Most settings need a restart, so a changed configuration replaces the pods.
+    checksum/config: {{ include "murmur.config" . | sha256sum | quote }}
+    {{- with $own.podAnnotations }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  automountServiceAccountToken: false
+  enableServiceLinks: false
+  terminationGracePeriodSeconds: 30
+  securityContext:
+    runAsNonRoot: true
+    fsGroup: 65532
+    fsGroupChangePolicy: OnRootMismatch
+    seccompProfile: {type: RuntimeDefault}
+  {{- with $values.image.pullSecrets }}
+  imagePullSecrets: {{ toJson . }}
+  {{- end }}
+  {{- range $field := list "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
+  {{- with get $own $field }}
+  {{ $field }}: {{ toJson . }}
+  {{- end }}
+  {{- end }}
+  {{- if and $ledger (not $own.affinity) }}
+  affinity:
+    podAntiAffinity:
+      preferredDuringSchedulingIgnoredDuringExecution:
+        {{- range $key := list "kubernetes.io/hostname" "topology.kubernetes.io/zone" }}
+        - weight: 100
+          podAffinityTerm:
+            topologyKey: {{ $key }}
+            labelSelector:
+              matchLabels:
+                {{- include "murmur.selector" $.root | nindent 16 }}
+                app.kubernetes.io/component: ledger
+        {{- end }}
+  {{- end }}
+  containers:
+    - name: agent
+      image: "{{ $values.image.repository }}:{{ $values.image.tag | default .root.Chart.AppVersion }}"
+      imagePullPolicy: {{ $values.image.pullPolicy }}
+      args: [agent, --config, /etc/murmur/config/murmur.yaml]
+      env:
+        - name: MURMUR_AGENT_NAME
+          valueFrom: {fieldRef: {fieldPath: {{ ternary "metadata.name" "spec.nodeName" $ledger }}}}
+        - name: MURMUR_AGENT_ADVERTISE
+          valueFrom: {fieldRef: {fieldPath: status.podIP}}
+        # Commands of `kubectl exec` need no token at the socket.
+        - {name: MURMUR_API, value: "unix:/run/murmur/api.sock"}
+        {{- with $own.javaOptions }}
+        - {name: JDK_JAVA_OPTIONS, value: {{ quote . }}}
+        {{- end }}
+      ports:
+        - {name: gossip, containerPort: 7946, protocol: UDP}
+        - name: api
+          containerPort: 7947
+          {{- with $own.hostPort }}
+          hostPort: {{ . }}
+          {{- end }}
+        {{- if $ledger }}
+        - {name: ledger, containerPort: 7948}
+        {{- end }}
+        - {name: health, containerPort: 7949}
+        {{- if $values.metrics }}
+        - {name: metrics, containerPort: 9464}
+        {{- end }}
+      startupProbe: {httpGet: {path: /v1/health/live, port: health}, periodSeconds: 1, failureThreshold: 300}
+      livenessProbe: {httpGet: {path: /v1/health/live, port: health}, timeoutSeconds: 5}
+      readinessProbe: {httpGet: {path: /v1/health/ready, port: health}, timeoutSeconds: 5}
+      resources: {{ toJson $own.resources }}
+      securityContext:
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities: {drop: [ALL]}
+      volumeMounts:
+        - {name: data, mountPath: /var/lib/murmur}
+        - {name: run, mountPath: /run/murmur}
+        - {name: config, mountPath: /etc/murmur/config, readOnly: true}
+        - {name: secret, mountPath: /etc/murmur/secret, readOnly: true}
+  volumes:
+    {{- if not $ledger }}
+    # A new pod is a new member, and gets the entries from the others.
+    - {name: data, emptyDir: {}}
+    {{- end }}
+    - {name: run, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+    - {name: config, configMap: {name: {{ include "murmur.name" .root }}-{{ .component }}}}
+    - {name: secret, secret: {secretName: {{ quote $values.secret }}, defaultMode: 0440}}
+{{- end }}

@@ -1,0 +1,57 @@
+image:
+  repository: localhost/murmur   # the name under which nodes import the image file; or your registry's
+  tag: ""                        # empty for the chart's appVersion
+  pullPolicy: IfNotPresent
+  pullSecrets: []                # such as [{name: registry}]
+
+# An existing Secret with the files swarm.key and murmur.tokens. It is mounted at /etc/murmur/secret, so further files of it can be
+# named in `config`. The chart generates no key: one that changed at an upgrade would split the swarm.
+secret: murmur
+
+# Settings of all agents, as in murmur.yaml. Write the key "on" of a handler in quotes, or Helm reads it as true.
+config:
+  security:
+    seals: batch
+
+# Whether agents serve metrics for Prometheus, at the port named "metrics" (9464).
+metrics: false
+
+# One agent on every node. Pods reach that of their own node at http://RELEASE-murmur:7947.
+agent:
+  enabled: true
+  # A port of the node that also leads to the API; 0 for none. It needs a namespace at the pod security level "privileged".
+  hostPort: 0
+  config: {}        # settings of these agents alone
+  javaOptions: ""   # by default the heap is a quarter of the memory limit
+  resources:
+    requests: {cpu: 20m, memory: 128Mi}
+    limits: {memory: 256Mi}
+  podAnnotations: {}
+  priorityClassName: ""
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+
+# Agents with a disk, which hold the ledger. Pods reach it at http://RELEASE-murmur-ledger:7947.
+ledger:
+  enabled: false
+  agents: 3     # may be raised at any time; lower it by one at a time
+  # These two are fixed when the ledger is founded. The first `replicas` agents are its founders.
+  replicas: 3
+  shards: 1
+  storage:      # Kubernetes refuses a later change of these
+    size: 4Gi
+    className: ""
+  # RollingUpdate waits minReadySeconds between two agents. With OnDelete you delete each pod once `murmur ledger status` exits with 0.
+  updateStrategy: RollingUpdate
+  minReadySeconds: 30
+  config: {}
+  javaOptions: -Xmx512m   # add 384m, here and to the memory, for each further shard of 64MiB that an agent holds
+  resources:
+    requests: {cpu: 200m, memory: 1Gi}
+    limits: {memory: 1Gi}
+  podAnnotations: {}
+  priorityClassName: ""
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}   # empty to prefer different nodes and zones
