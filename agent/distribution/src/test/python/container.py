@@ -1,0 +1,78 @@
+"""Runs the image as a container runtime does, without one: its files, user, variables and entry point."""
+
+import json
+import os
+import tarfile
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from support import Word, built, run
+
+USER = 65532
+
+# Makes the mounts of a container in a mount namespace of its own, and runs its command. Takes the root and the command.
+ENTER = """
+set -e
+root=$1 && shift
+inside=$PATH
+PATH=/usr/sbin:/usr/bin:/sbin:/bin
+mount --bind /proc "$root/proc"
+for device in null random urandom; do mount --bind "/dev/$device" "$root/dev/$device"; done
+chroot=$(command -v chroot)
+PATH=$inside exec "$chroot" --userspec=65532:65532 "$root" "$@"
+"""
+
+
+class Image:
+    """The image file, unpacked."""
+
+    def __init__(self, folder: Path) -> None:
+        self.file = built("murmur-*.oci.tar")
+        self.root = folder / "image"
+        self.root.mkdir()
+        with tarfile.open(self.file) as archive:
+            archive.extractall(folder / "layout")
+        blobs = folder / "layout/blobs/sha256"
+
+        def blob(descriptor: Mapping[str, Any]) -> Path:
+            return blobs / str(descriptor["digest"]).removeprefix("sha256:")
+
+        (self.descriptor,) = json.loads((folder / "layout/index.json").read_text())["manifests"]
+        manifest = json.loads(blob(self.descriptor).read_text())
+        self.config = json.loads(blob(manifest["config"]).read_text())["config"]
+        for layer in manifest["layers"]:
+            run("tar", "-xzf", blob(layer), "-C", self.root)
+
+
+class Container:
+    """A copy of the image's files. They belong to root, so the container writes only to its volumes."""
+
+    def __init__(self, image: Image, root: Path) -> None:
+        self.image, self.root = image, root
+        self.env = dict(variable.split("=", 1) for variable in image.config["Env"])
+        run("cp", "--archive", "--link", image.root, root)
+        (root / "dev").mkdir()
+        for device in "null", "random", "urandom":
+            (root / "dev" / device).touch()
+
+    def volume(self, path: str, files: Mapping[str, str] | None = None, mode: int = 0o644) -> None:
+        """Lays out a volume as the kubelet does with fsGroup. One with files is read-only."""
+        folder = self.root / path.lstrip("/")
+        folder.mkdir(parents=True, exist_ok=True)
+        os.chown(folder, 0, USER)
+        folder.chmod(0o2770 if files is None else 0o2750)
+        for name, text in (files or {}).items():
+            (folder / name).write_text(text)
+            (folder / name).chmod(mode)
+
+    def command(self, *words: str) -> list[Word]:
+        """Returns what runs these words in the container. Its variables must be `self.env`."""
+        return ["/usr/bin/unshare", "--mount", "/bin/sh", "-c", ENTER, "sh", self.root, *words]
+
+    def entry_point(self, arguments: list[str] | None = None) -> list[Word]:
+        return self.command(*self.image.config["Entrypoint"], *(arguments or self.image.config["Cmd"]))
+
+    def murmur(self, *words: str, code: int = 0) -> str:
+        """Runs a command as `kubectl exec` does."""
+        return run(*self.command("java", "@/murmur", *words), env=self.env, code=code)

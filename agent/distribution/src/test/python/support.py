@@ -1,0 +1,170 @@
+"""What the tests of the packages share: files, processes, HTTP and waiting."""
+
+import base64
+import http.client
+import os
+import shutil
+import ssl
+import subprocess
+import tempfile
+import time
+import unittest
+from collections.abc import Callable, Mapping
+from pathlib import Path
+from typing import ClassVar, TypeVar
+from urllib.parse import urlsplit
+
+MODULE = Path(__file__).resolve().parents[3]
+SOURCES = MODULE / "src/main"
+# No locale, no Java and no settings: what cron or a container gives a program.
+BARE = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
+
+T = TypeVar("T")
+Word = str | Path
+
+
+def built(pattern: str) -> Path:
+    """Returns the package that `mvn -Pdist package` made."""
+    (package,) = (MODULE / "target").glob(pattern)
+    return package
+
+
+def program(name: str) -> str:
+    """Returns the path of a program, or skips the test."""
+    path = shutil.which(name)
+    if path is None:
+        raise unittest.SkipTest(f"needs {name}")
+    return path
+
+
+def folder_in(variable: str) -> Path:
+    """Returns a folder that .ci/run prepares, or skips the test."""
+    if variable not in os.environ:
+        raise unittest.SkipTest(f"needs {variable}, which .ci/run sets")
+    return Path(os.environ[variable])
+
+
+def require_isolation() -> None:
+    """Skips a test that mounts or binds more than loopback, unless `check` gave it namespaces of its own."""
+    if "CHECK_ISOLATED" not in os.environ:
+        raise unittest.SkipTest("needs root, unshare and ip")
+
+
+def swarm_key() -> str:
+    return base64.b64encode(os.urandom(32)).decode()
+
+
+def write(path: Path, text: str, mode: int = 0o600) -> Path:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text, encoding="utf-8")
+    path.chmod(mode)
+    return path
+
+
+def run(*words: Word, env: Mapping[str, str] | None = None, stdin: str = "", code: int = 0) -> str:
+    """Runs a command that must exit with `code`. Returns its output, followed by its errors if `code` is not 0."""
+    done = subprocess.run(
+        words, env={**BARE, **(env or {})}, input=stdin, capture_output=True, encoding="utf-8", timeout=300
+    )
+    if done.returncode != code:
+        raise AssertionError(f"{' '.join(map(str, words))} exited with {done.returncode}:\n{done.stdout}{done.stderr}")
+    return (done.stdout + (done.stderr if code else "")).strip()
+
+
+def until(attempt: Callable[[], T], seconds: float = 90) -> T:
+    """Repeats an attempt until it neither fails nor returns a false value. Empty output counts as success."""
+    deadline = time.monotonic() + seconds
+    while True:
+        try:
+            result = attempt()
+            assert result or result == "", f"still {result!r} after {seconds} s"
+            return result
+        except (AssertionError, OSError, http.client.HTTPException):
+            if time.monotonic() > deadline:
+                raise
+        time.sleep(0.25)
+
+
+def request(
+    url: str,
+    method: str = "GET",
+    body: str | None = None,
+    headers: Mapping[str, str] | None = None,
+    authority: Path | None = None,
+) -> tuple[int, str]:
+    """Returns the status and body of a response. It uses no proxy."""
+    parts = urlsplit(url)
+    connection = (
+        http.client.HTTPSConnection(parts.netloc, timeout=30, context=ssl.create_default_context(cafile=authority))
+        if parts.scheme == "https"
+        else http.client.HTTPConnection(parts.netloc, timeout=30)
+    )
+    try:
+        path = f"{parts.path}?{parts.query}" if parts.query else parts.path
+        connection.request(method, path, body.encode() if body else None, dict(headers or {}))
+        response = connection.getresponse()
+        return response.status, response.read().decode(errors="replace")
+    finally:
+        connection.close()
+
+
+def certificate(name: str, *key_options: str) -> None:
+    """Makes NAME.key in OpenSSL's traditional format, and NAME.pem, a self-signed certificate for 127.0.0.1."""
+    openssl = program("openssl")
+    write(Path(f"{name}.key"), run(openssl, *key_options) + "\n")
+    subject = ["-subj", f"/CN={name}", "-addext", "subjectAltName=IP:127.0.0.1"]
+    run(openssl, "req", "-x509", "-key", f"{name}.key", "-out", f"{name}.pem", *subject)
+
+
+def stop(process: subprocess.Popen[bytes]) -> int:
+    process.terminate()
+    try:
+        return process.wait(40)
+    except subprocess.TimeoutExpired:
+        process.kill()
+        return process.wait()
+
+
+class WorkspaceTest(unittest.TestCase):
+    """Tests that run in a temporary folder of their class. The logs of its processes are printed if a test fails."""
+
+    work: ClassVar[Path]
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.work = Path(tempfile.mkdtemp(prefix="murmur-check-"))
+        cls.addClassCleanup(run, "rm", "-rf", "--one-file-system", cls.work)
+        cls.addClassCleanup(os.chdir, Path.cwd())
+        os.chdir(cls.work)
+        try:
+            cls.prepare()
+        except (AssertionError, OSError):
+            cls.print_logs()
+            raise
+
+    @classmethod
+    def prepare(cls) -> None:
+        """Sets up what the tests of the class share."""
+
+    @classmethod
+    def start(cls, log: str, *words: Word, env: Mapping[str, str] | None = None) -> subprocess.Popen[bytes]:
+        """Starts a process that ends with the class at the latest."""
+        with open(cls.work / f"{log}.log", "ab") as output:
+            process = subprocess.Popen(
+                words, env={**BARE, **(env or {})}, stdin=subprocess.DEVNULL, stdout=output, stderr=output
+            )
+        cls.addClassCleanup(stop, process)
+        return process
+
+    @classmethod
+    def print_logs(cls) -> None:
+        for log in sorted(cls.work.glob("*.log")):
+            print(f"\n--- {log.name}", *log.read_text(errors="replace").splitlines()[-15:], sep="\n", flush=True)
+
+    def run(self, result: unittest.TestResult | None = None) -> unittest.TestResult | None:
+        result = result or self.defaultTestResult()
+        before = len(result.failures + result.errors)
+        super().run(result)
+        if len(result.failures + result.errors) > before:
+            self.print_logs()
+        return result

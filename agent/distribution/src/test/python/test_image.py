@@ -1,0 +1,62 @@
+"""The image: as its loaders read it, and as a container."""
+
+import json
+from pathlib import Path
+from typing import ClassVar
+
+import yaml
+
+from container import Container, Image
+from support import SOURCES, WorkspaceTest, program, require_isolation, run, stop, swarm_key, until
+
+
+class ImageTest(WorkspaceTest):
+    image: ClassVar[Image]
+
+    @classmethod
+    def prepare(cls) -> None:
+        require_isolation()
+        cls.image = Image(cls.work)
+
+    def container(self, **variables: str) -> Container:
+        container = Container(self.image, self.work / self._testMethodName)
+        container.env |= {"MURMUR_SECURITY_KEYS": swarm_key(), **variables}
+        return container
+
+    def test_it_is_both_an_oci_layout_and_a_docker_archive(self) -> None:
+        for transport in "oci-archive", "docker-archive":
+            # A copy verifies every digest.
+            copy = ["copy", "--insecure-policy", "--quiet", f"{transport}:{self.image.file}", f"dir:{transport}"]
+            run(program("skopeo"), *copy)
+            config = json.loads(run(program("skopeo"), "inspect", "--config", f"dir:{transport}"))["config"]
+            self.assertEqual(self.image.config["Entrypoint"], config["Entrypoint"])
+
+    def test_containerd_imports_it_under_the_name_in_the_manifests_and_the_chart(self) -> None:
+        name = self.image.descriptor["annotations"]["io.containerd.image.name"]
+        for manifest in (SOURCES / "kubernetes").iterdir():
+            self.assertIn(f"image: {name}\n", manifest.read_text())
+        chart = yaml.safe_load((SOURCES / "helm/murmur/Chart.yaml").read_text())
+        values = yaml.safe_load((SOURCES / "helm/murmur/values.yaml").read_text())
+        self.assertEqual(name, f"{values['image']['repository']}:{chart['appVersion']}")
+
+    def test_an_agent_keeps_words_as_typed_and_stops_with_0(self) -> None:
+        container = self.container(MURMUR_AGENT_ZONE="zürich")
+        agent = self.start("agent", *container.entry_point(), env=container.env)
+        self.addCleanup(stop, agent)
+        until(lambda: container.murmur("health"))
+        container.murmur("put", "straße", "@münchen")
+        self.assertEqual("@münchen", container.murmur("get", "straße"))
+        self.assertIn("zürich", container.murmur("members", "--json"))
+        self.assertEqual(0, stop(agent))
+
+    def test_the_heap_is_a_quarter_of_a_small_memory_unless_an_option_sets_it(self) -> None:
+        container = self.container()
+        for options, mebibytes in ("-XX:MaxRAM=256m", 64), ("-XX:MaxRAM=1g", 256), ("-XX:MaxRAM=1g -Xmx512m", 512):
+            env = container.env | {"JDK_JAVA_OPTIONS": f"{options} -XX:+PrintCommandLineFlags"}
+            flags = run(*container.entry_point(["agent", "--check-config"]), env=env)
+            self.assertIn(f"-XX:MaxHeapSize={mebibytes << 20} ", flags)
+
+    def test_it_warns_that_the_launchers_variable_has_no_effect(self) -> None:
+        container = self.container(MURMUR_JAVA_OPTS="-Xmx1g")
+        self.start("warning", *container.entry_point(["agent", "--check-config"]), env=container.env).wait()
+        self.assertIn("set JDK_JAVA_OPTIONS", Path("warning.log").read_text())
