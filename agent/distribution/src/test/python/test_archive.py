@@ -240,6 +240,20 @@ class ArchiveTest(WorkspaceTest):
         call = {"op": "call", "machine": "echo", "key": "partition", "value": "hello"}
         self.assertIn("hello", self.murmur("ledger", "transact", "--json", stdin=json.dumps({"steps": [call]})))
 
+    def test_the_ledger_is_backed_up_restored_and_erased(self) -> None:
+        self.murmur("ledger", "put", "kept", "before")
+        self.murmur("ledger", "backup", "ledger.backup")
+        self.murmur("ledger", "put", "kept", "a secret written by mistake")
+        self.murmur("ledger", "restore", "ledger.backup", "--replace")
+        self.assertEqual("before", self.murmur("ledger", "get", "kept", at="ben"))
+        self.murmur("ledger", "erase")
+        run("grep", "--recursive", "--files-with-matches", "a secret written by mistake", "ada", "ben", code=1)
+
+    def test_a_lock_runs_its_command_in_a_process_group_of_its_own(self) -> None:
+        script = 'echo $$ $(cut -d " " -f 5 /proc/$$/stat) "$0"; exit 7'
+        process, group, word = self.murmur("lock", "büro", "--", "sh", "-c", script, "münchen", code=7).split()
+        self.assertEqual((process, "münchen"), (group, word))
+
     def test_voters_decide_with_a_certificate(self) -> None:
         self.murmur("ca", "issue", "ada/ada.request", "ben/ben.request", "--voter")
         self.murmur("ca", "found", "ada/ada.passport", "ben/ben.passport")

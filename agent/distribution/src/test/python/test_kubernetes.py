@@ -231,12 +231,13 @@ class KubernetesTest(WorkspaceTest):
         self.assert_serves_with_a_token(node, first, "/v1/entries/greeting")
         self.assert_serves_with_a_token(first, third, "/v1/ledger/order")
         until(lambda: first.container.murmur("ledger", "status"))
+        self.assertIn("Runtime", first.container.murmur("lock", "job", "--", "java", "--version"))
         self.assertIn("murmur_", request(node.url("metrics", "/metrics"))[1])
         self.assertIn("Runtime", node.container.murmur("query", "java", "--within", "20s", "--where", "role=node"))
 
     def test_the_chart_adds_agents_without_restarting_or_changing_the_founders(self) -> None:
         self.namespace("upgrade", "restricted")
-        release = ["shop", CHART, "--namespace", "upgrade", "--set", "ledger.enabled=true"]
+        release: list[Word] = ["shop", CHART, "--namespace", "upgrade", "--set", "ledger.enabled=true"]
         self.helm("install", *release)
         (before,) = self.items("apis/apps/v1/namespaces/upgrade/statefulsets")
         self.helm("upgrade", *release, "--set", "ledger.agents=5,agent.hostPort=7947")
