@@ -209,10 +209,13 @@ final class QuestionIntake {
     void fire(Chain chain) {
         isTicking = false;
         for (OpenQuestion question : questions.held()) {
-            boolean isGone = question.isOrphan() || entry(question.asked().key()) == null;
-            if (question.countCheck(isGone) >= CHECKS_WITHOUT_ENTRY_MAX) {
+            Entry entry = entry(question.asked().key());
+            if (question.countCheck(question.isOrphan() || entry == null) >= CHECKS_WITHOUT_ENTRY_MAX) {
                 questions.remove(question);
                 isStale = true;
+                if (entry != null) {
+                    learntQuestion(entry, chain); // its author may have written it again
+                }
             }
         }
         publish(chain);
