@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -119,11 +120,15 @@ public final class PeerLinks implements AutoCloseable {
             return new PeerReply.Rejected(
                     LedgerException.Reason.INVALID, address + " does not know this request; its release may be older");
         }
-        return new PeerReply.Declined(address + " does not answer: "
-                + (status.getCode() == Status.Code.DEADLINE_EXCEEDED
-                        ? "timeout"
-                        : Objects.requireNonNullElse(failure.getCause(), failure)
-                                .getMessage()));
+        String why;
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            why = "timeout";
+        } else if (status.getCause() instanceof ConnectException) {
+            why = "no connection";
+        } else {
+            why = Objects.requireNonNullElse(failure.getCause(), failure).getMessage();
+        }
+        return new PeerReply.Declined(address + " does not answer: " + why);
     }
 
     private static CompletableFuture<PeerReply> call(ManagedChannel channel, PeerRequest request, Duration timeout) {

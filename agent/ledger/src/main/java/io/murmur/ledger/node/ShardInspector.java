@@ -187,6 +187,6 @@ final class ShardInspector {
         return new PeerReply.Declined(
                 replaced
                         ? peer.name() + " has lost its replica, and has not received a new one yet"
-                        : "no answer from the replica at " + peer.name() + " (" + why + ")");
+                        : peer.name() + " is missing (" + why + ")");
     }
 }
