@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -76,7 +77,9 @@ func history(number int, sockets []string) map[string]int {
 	}
 	awaitProgress()
 	fmt.Println()
-	io.Copy(io.Discard, os.Stdin)
+	var saved backup
+	input := bufio.NewScanner(os.Stdin)
+	restore := saved.awaitEnd(input)
 	awaitProgress()
 	over.Store(true)
 	working.Wait()
@@ -89,10 +92,14 @@ func history(number int, sockets []string) map[string]int {
 	for _, c := range clients {
 		all = append(all, c.did...)
 	}
-	slices.SortFunc(all, func(a, b transaction) int { return cmp.Compare(a.begin, b.begin) })
 	checkKept(last.agent, prefix)
+	watched := watcher.finish()
+	if restore {
+		all = append(all, saved.awaitRestore(input, last))
+	}
+	slices.SortFunc(all, func(a, b transaction) int { return cmp.Compare(a.begin, b.begin) })
 	counts := judge(number, all)
-	counts["watched"] = watcher.finish()
+	counts["watched"] = watched
 	counts["under a lock"], counts["fenced off"] = int(sections.Load()), int(fencedOff.Load())
 	return counts
 }

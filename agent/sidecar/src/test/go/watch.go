@@ -49,6 +49,9 @@ func (w *watcher) follow() {
 		} else if event["event"] == "change" {
 			w.take(event["id"], event["data"])
 			clear(event)
+		} else if event["event"] == "progress" || event["event"] == "unavailable" {
+			w.cursor = event["id"]
+			clear(event)
 		}
 	}
 }

@@ -9,11 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An agent with a network namespace, a small disk and a wall clock of its own. Nothing of the machine's network or clock changes. */
@@ -22,6 +25,8 @@ final class ChaosHost implements AutoCloseable {
 
     /** The namespace with the bridge between the hosts. */
     static final String HUB = "murmur-" + ProcessHandle.current().pid();
+
+    private static final int PAGE_BYTES = 4096;
 
     private final Path folder;
     private final String name;
@@ -101,7 +106,45 @@ final class ChaosHost implements AutoCloseable {
     }
 
     Ran status() {
-        return Ran.of("ledger", "status", "--json", "--api=unix:" + socket());
+        return ledger("status", "--json");
+    }
+
+    /** Runs a subcommand of {@code murmur ledger} against this agent. */
+    Ran ledger(String... words) {
+        List<String> command = new ArrayList<>(List.of("ledger"));
+        command.addAll(List.of(words));
+        command.add("--api=unix:" + socket());
+        return Ran.of(command.toArray(String[]::new));
+    }
+
+    /** Flips a bit, zeroes a page, truncates or deletes one file of a replica. The agent must be stopped. */
+    void damage(Random dice) throws IOException {
+        List<Path> files;
+        try (Stream<Path> all = Files.walk(disk.resolve("data/ledger/shards"))) {
+            files = all.filter(file -> Files.isRegularFile(file) && file.toFile().length() > 0)
+                    .filter(file -> !file.endsWith("in_use.lock"))
+                    .sorted()
+                    .toList();
+        }
+        Path file = files.get(dice.nextInt(files.size()));
+        byte[] bytes = Files.readAllBytes(file);
+        int used = bytes.length;
+        while (used > 1 && bytes[used - 1] == 0) {
+            used--; // an open segment ends in preallocated zeros
+        }
+        int at = dice.nextInt(used);
+        int kind = dice.nextInt(4);
+        System.out.println("damage of kind " + kind + " at byte " + at + " of " + file);
+        switch (kind) {
+            case 0 -> bytes[at] ^= (byte) (1 << dice.nextInt(8));
+            case 1 -> Arrays.fill(bytes, at & -PAGE_BYTES, Math.min(bytes.length, (at & -PAGE_BYTES) + PAGE_BYTES), (byte) 0);
+            case 2 -> bytes = Arrays.copyOf(bytes, at);
+            default -> {
+                Files.delete(file);
+                return;
+            }
+        }
+        Files.write(file, bytes);
     }
 
     void signal(String signal) throws IOException {

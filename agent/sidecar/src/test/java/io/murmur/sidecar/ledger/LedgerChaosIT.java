@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.api.LedgerDocuments.ShardDocument;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
 import io.murmur.sidecar.run.Program;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Five real agents suffer faults while ten clients work, and Porcupine checks each history. The agents live on between
- * histories, so later ones meet what earlier faults have left. A failure leaves the logs and the history in the folder.
+ * histories, so later ones meet what earlier faults have left. Every fifth history has a backup, which is restored at its
+ * end. Processes of {@code murmur lock} compete throughout. A failure leaves the logs and the history in the folder.
  */
 @Tag("campaign")
 class LedgerChaosIT {
@@ -56,6 +59,7 @@ class LedgerChaosIT {
     private Path folder = Path.of("");
 
     private enum Harm {
+        DAMAGE,
         CRASH,
         PAUSE,
         CUT,
@@ -68,7 +72,7 @@ class LedgerChaosIT {
     void build() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "skipped: namespaces need root");
         assumeTrue(Files.exists(FAKETIME), "skipped: there is no " + FAKETIME + "; -Dfaketime names libfaketime");
-        List.of("ip", "nft", "go").forEach(Program::onThePath);
+        List.of("ip", "nft", "go", "flock").forEach(Program::onThePath);
         ChaosHost.ip("netns add " + ChaosHost.HUB);
         parts.push(() -> ChaosHost.ip("netns delete " + ChaosHost.HUB));
         ChaosHost.ip("-n " + ChaosHost.HUB + " link add name hub up type bridge");
@@ -90,10 +94,16 @@ class LedgerChaosIT {
     @Test
     void everyHistoryIsLinearizableAndNoAcknowledgedWriteIsLost() throws Exception {
         GoClients clients = GoClients.build(folder);
-        for (int number = 0; number < HISTORIES; number++) {
-            awaitWell();
-            history(clients, number);
-            System.out.println("history " + number + " in " + folder + ": " + counts);
+        awaitWell(hosts);
+        try (LockContenders locks = new LockContenders(folder)) {
+            for (int number = 0; number < HISTORIES; number++) {
+                long began = System.nanoTime();
+                locks.refill(hosts);
+                history(clients, locks, number);
+                counts.put("lock commands", locks.check());
+                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+                System.out.println("history " + number + " took " + millis + " ms in " + folder + ": " + counts);
+            }
         }
         for (ChaosHost host : hosts) {
             host.agent().kill();
@@ -101,7 +111,7 @@ class LedgerChaosIT {
         for (ChaosHost host : hosts) {
             host.start();
         }
-        awaitWell();
+        awaitWell(hosts);
         count(GoClients.report(clients.start(List.of("kept", hosts.getFirst().socket()))));
         countLines("has moved from", "has received a snapshot", "left open", "No space left");
         System.out.println("after all five were killed: " + counts);
@@ -109,10 +119,11 @@ class LedgerChaosIT {
         assertTrue(counts.getOrDefault("falsified: Illegal", 0) > HISTORIES / 2, "the histories say too little");
         assertEquals(0, counts.getOrDefault("falsified: Ok", 0), "the checker accepts a stale read");
         assertTrue(counts.getOrDefault("under a lock", 0) > HISTORIES, "the lock is hardly taken");
+        assertTrue(counts.getOrDefault("lock commands", 0) >= HISTORIES / 3, "too few commands have run under the lock");
     }
 
-    private void awaitWell() throws Exception {
-        for (ChaosHost host : hosts) {
+    private void awaitWell(List<ChaosHost> asked) throws Exception {
+        for (ChaosHost host : asked) {
             host.agent()
                     .awaitNone(
                             host.name() + " has no trouble",
@@ -123,29 +134,74 @@ class LedgerChaosIT {
         }
     }
 
-    /** One fault meets a leader. In half of the histories a second one meets another agent, which may cost the quorum. */
-    private void history(GoClients clients, int number) throws Exception {
-        List<ChaosHost> victims = leaderFirst();
+    private void history(GoClients clients, LockContenders locks, int number) throws Exception {
+        List<ChaosHost> order = leaderFirst();
         Process working = clients.start(Stream.concat(
                         Stream.of("history", Integer.toString(number)),
                         hosts.stream().map(ChaosHost::socket))
                 .toList());
         try {
-            List<AutoCloseable> cures = new ArrayList<>();
             assertEquals("", working.inputReader(StandardCharsets.UTF_8).readLine());
-            cures.add(inflict(HARMS.get(number % HARMS.size()), victims.getFirst()));
-            work(working, dice.nextInt(1_000));
-            if (dice.nextBoolean()) {
-                cures.add(inflict(HARMS.get(dice.nextInt(HARMS.size())), victims.getLast()));
-            }
-            work(working, 2_000);
-            for (AutoCloseable cure : cures) {
-                cure.close();
+            ChaosHost second = locks.hostOfHolder()
+                    .filter(host -> !host.equals(order.getFirst()))
+                    .orElse(order.getLast());
+            List<ChaosHost> victims = List.of(order.getFirst(), second);
+            order.removeAll(victims);
+            FutureTask<Boolean> saved = new FutureTask<>(() -> number % 5 == 1 && backUp(working, order.getFirst()));
+            suffer(working, HARMS.get(number % HARMS.size()), victims, saved);
+            locks.release();
+            if (saved.get()) {
+                exchange(working, "restore");
+                awaitWell(hosts);
+                order.getFirst().ledger("restore", backup(), "--replace").done();
+                counts.merge("restores", 1, Integer::sum);
             }
             count(GoClients.report(working));
+            awaitWell(victims);
         } finally {
             working.destroyForcibly();
         }
+    }
+
+    /**
+     * One fault meets a leader. In half of the histories a second one meets the agent of the lock's holder, or another agent,
+     * which may cost the quorum. Only one replica is damaged at a time.
+     */
+    private void suffer(Process working, Harm first, List<ChaosHost> victims, Runnable meanwhile) throws Exception {
+        List<AutoCloseable> cures = new ArrayList<>();
+        cures.add(inflict(first, victims.getFirst()));
+        Thread.startVirtualThread(meanwhile);
+        work(working, dice.nextInt(1_000));
+        Harm second = HARMS.get(dice.nextInt(HARMS.size()));
+        if (dice.nextBoolean() && second != Harm.DAMAGE) {
+            cures.add(inflict(second, victims.getLast()));
+        }
+        work(working, 2_000);
+        for (AutoCloseable cure : cures) {
+            cure.close();
+        }
+    }
+
+    /** Takes a backup while the clients work. Faults may make attempts fail. */
+    private boolean backUp(Process working, ChaosHost host) throws Exception {
+        Files.deleteIfExists(Path.of(backup()));
+        host.agent().awaitNone("a backup succeeds", () -> {
+            exchange(working, "backup");
+            Ran attempt = host.ledger("backup", backup());
+            return attempt.code() == 0 ? List.of() : List.of(attempt.err());
+        });
+        exchange(working, "saved");
+        return true;
+    }
+
+    private String backup() {
+        return folder.resolve("ledger.backup").toString();
+    }
+
+    /** Sends the clients a line, and waits for their acknowledgement. */
+    private static void exchange(Process working, String line) throws IOException {
+        working.outputWriter(StandardCharsets.UTF_8).append(line).append('\n').flush();
+        assertEquals("", working.inputReader(StandardCharsets.UTF_8).readLine());
     }
 
     private List<ChaosHost> leaderFirst() {
@@ -166,6 +222,12 @@ class LedgerChaosIT {
     private AutoCloseable inflict(Harm harm, ChaosHost victim) throws Exception {
         counts.merge(harm.name(), 1, Integer::sum);
         return switch (harm) {
+            case DAMAGE -> {
+                victim.agent().kill();
+                victim.damage(dice);
+                victim.start();
+                yield () -> {};
+            }
             case CRASH -> {
                 victim.agent().kill();
                 yield victim::start;
