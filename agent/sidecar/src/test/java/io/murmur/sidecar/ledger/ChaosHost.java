@@ -119,12 +119,19 @@ final class ChaosHost implements AutoCloseable {
 
     /** Flips a bit, zeroes a page, truncates or deletes one file of a replica. The agent must be stopped. */
     void damage(Random dice) throws IOException {
+        // Small files would otherwise get most of the damage.
+        String prefix = dice.nextBoolean() ? "log_" : "";
         List<Path> files;
         try (Stream<Path> all = Files.walk(disk.resolve("data/ledger/shards"))) {
             files = all.filter(file -> Files.isRegularFile(file) && file.toFile().length() > 0)
                     .filter(file -> !file.endsWith("in_use.lock"))
+                    .filter(file -> file.getFileName().toString().startsWith(prefix))
                     .sorted()
                     .toList();
+        }
+        if (files.isEmpty()) {
+            damage(dice); // a replica has no log right after it has installed a snapshot
+            return;
         }
         Path file = files.get(dice.nextInt(files.size()));
         byte[] bytes = Files.readAllBytes(file);
