@@ -59,6 +59,9 @@ final class ShardInspector {
         if (running.isEmpty()) {
             return new PeerReply.Declined("its replica is not running");
         }
+        if (running.get().damage().isPresent()) {
+            return new PeerReply.Declined("its replica has lost entries, and waits for them");
+        }
         ShardGroup group = running.get().group();
         LedgerStatus.OfShard status = running.get().status();
         String leader = group.leader()
