@@ -120,8 +120,14 @@ final class Client {
 
     /** Returns an answer that goes on until it is closed. */
     InputStream stream(String path, String lastId) {
+        return stream(path, lastId, Duration.ZERO);
+    }
+
+    /** Opens a stream whose reads time out after some silence. A Unix socket cannot be cut, and has no timeout. */
+    InputStream stream(String path, String lastId, Duration idleTimeout) {
+        Duration timeout = base.startsWith("unix:") ? Duration.ZERO : idleTimeout;
         Map<String, String> headers = lastId.isEmpty() ? Map.of() : Map.of("Last-Event-ID", lastId);
-        Answer answer = ask("GET", path, null, headers, Duration.ZERO);
+        Answer answer = ask("GET", path, null, headers, timeout);
         if (answer.status() != 200) {
             throw failure(answer.status(), read(answer));
         }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.cli;
 
+import io.murmur.config.Span;
 import io.murmur.sidecar.api.Documents.ResetDocument;
 import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
@@ -7,7 +8,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -31,17 +34,58 @@ final class LedgerWatchCommand extends ApiCommand {
     @Option(names = "--count", paramLabel = "N", description = "End after so many changes.")
     private long count = Long.MAX_VALUE;
 
+    @Option(
+            names = "--idle-timeout",
+            paramLabel = "TIME",
+            description = "Connect again after this much silence, from 1s to 1h (default: 35s).")
+    private String idleTimeout = "35s";
+
     @Override
     public Integer call() {
-        try (InputStream events = client().stream("/v1/ledger-watch?prefix=" + Client.escaped(prefix), since)) {
-            follow(new BufferedReader(new InputStreamReader(events, StandardCharsets.UTF_8)));
-        } catch (IOException e) {
-            // told below, like an orderly end of the connection
+        Duration timeout = idleTimeout();
+        InputStream events = connect(timeout);
+        while (fallsSilent(events)) {
+            try {
+                events = connect(timeout);
+            } catch (Failure e) {
+                throw e.code() == Failure.UNREACHABLE ? cutOff(String.valueOf(e.getMessage())) : e;
+            }
         }
         if (count > 0) {
             throw new Failure(Failure.UNREACHABLE, "the agent has ended the watch; go on with --since " + since);
         }
         return 0;
+    }
+
+    private Duration idleTimeout() {
+        try {
+            Duration timeout = Duration.ofNanos(Span.parse(idleTimeout).nanos());
+            if (timeout.toSeconds() >= 1 && timeout.compareTo(Duration.ofHours(1)) <= 0) {
+                return timeout;
+            }
+        } catch (IllegalArgumentException | ArithmeticException _) {
+            // refused below
+        }
+        throw new Failure(Failure.MISUSE, "--idle-timeout must be a time from 1s to 1h, not " + idleTimeout);
+    }
+
+    private InputStream connect(Duration timeout) {
+        return client().stream("/v1/ledger-watch?prefix=" + Client.escaped(prefix), since, timeout);
+    }
+
+    /** Prints the events of one connection. Returns true if it timed out, and false if it ended. */
+    private boolean fallsSilent(InputStream events) {
+        try (events) {
+            follow(new BufferedReader(new InputStreamReader(events, StandardCharsets.UTF_8)));
+            return false;
+        } catch (IOException e) {
+            return e instanceof SocketTimeoutException;
+        }
+    }
+
+    private Failure cutOff(String why) {
+        return new Failure(
+                Failure.UNREACHABLE, "the watch is cut off: " + why + "; resume it at any agent with --since " + since);
     }
 
     private void follow(BufferedReader lines) throws IOException {
@@ -65,11 +109,7 @@ final class LedgerWatchCommand extends ApiCommand {
             throw new Failure(Failure.NO, "changes were missed: list the keys anew");
         }
         if (event.equals("unavailable")) {
-            throw new Failure(
-                    Failure.UNREACHABLE,
-                    "the watch is cut off: "
-                            + Json.read(data, ResetDocument.class).reason() + "; resume it at any agent with --since "
-                            + since);
+            throw cutOff(Json.read(data, ResetDocument.class).reason());
         }
         if (event.equals("change")) {
             count--;

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +15,9 @@ import java.io.PipedReader;
 import java.io.PipedWriter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -92,6 +96,26 @@ class LedgerWatchIT {
             Ran status = swarm.at("ada", "ledger status");
             assertEquals(1, status.code());
             assertTrue(status.out().contains("replicas answer only at ada"), status.out());
+        }
+    }
+
+    @Test
+    void theCommandReconnectsAfterSilenceAndEndsIfThatFails() throws Exception {
+        try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            CompletableFuture<Ran> command = CompletableFuture.supplyAsync(
+                    () -> Ran.of("ledger", "watch", "--idle-timeout=2s", "--api=127.0.0.1:" + frozen.getLocalPort()),
+                    Thread::startVirtualThread);
+            try (Socket first = frozen.accept()) {
+                first.getOutputStream()
+                        .write("HTTP/1.1 200 OK\r\n\r\nevent: progress\nid: l.7\ndata: {}\n\n".getBytes(UTF_8));
+                try (Socket second = frozen.accept()) {
+                    assertTrue(
+                            new String(second.getInputStream().readAllBytes(), UTF_8).contains("Last-Event-ID: l.7"));
+                }
+            }
+            assertEquals(3, command.join().code());
+            assertTrue(
+                    command.join().err().contains("--since l.7"), command.join().err());
         }
     }
 }

@@ -123,7 +123,8 @@ final class ChaosHost implements AutoCloseable {
         String prefix = dice.nextBoolean() ? "log_" : "";
         List<Path> files;
         try (Stream<Path> all = Files.walk(disk.resolve("data/ledger/shards"))) {
-            files = all.filter(file -> Files.isRegularFile(file) && file.toFile().length() > 0)
+            files = all.filter(
+                            file -> Files.isRegularFile(file) && file.toFile().length() > 0)
                     .filter(file -> !file.endsWith("in_use.lock"))
                     .filter(file -> file.getFileName().toString().startsWith(prefix))
                     .sorted()
@@ -144,7 +145,8 @@ final class ChaosHost implements AutoCloseable {
         System.out.println("damage of kind " + kind + " at byte " + at + " of " + file);
         switch (kind) {
             case 0 -> bytes[at] ^= (byte) (1 << dice.nextInt(8));
-            case 1 -> Arrays.fill(bytes, at & -PAGE_BYTES, Math.min(bytes.length, (at & -PAGE_BYTES) + PAGE_BYTES), (byte) 0);
+            case 1 ->
+                Arrays.fill(bytes, at & -PAGE_BYTES, Math.min(bytes.length, (at & -PAGE_BYTES) + PAGE_BYTES), (byte) 0);
             case 2 -> bytes = Arrays.copyOf(bytes, at);
             default -> {
                 Files.delete(file);

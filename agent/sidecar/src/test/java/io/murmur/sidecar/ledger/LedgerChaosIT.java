@@ -119,7 +119,8 @@ class LedgerChaosIT {
         assertTrue(counts.getOrDefault("falsified: Illegal", 0) > HISTORIES / 2, "the histories say too little");
         assertEquals(0, counts.getOrDefault("falsified: Ok", 0), "the checker accepts a stale read");
         assertTrue(counts.getOrDefault("under a lock", 0) > HISTORIES, "the lock is hardly taken");
-        assertTrue(counts.getOrDefault("lock commands", 0) >= HISTORIES / 3, "too few commands have run under the lock");
+        assertTrue(
+                counts.getOrDefault("lock commands", 0) >= HISTORIES / 3, "too few commands have run under the lock");
     }
 
     private void awaitWell(List<ChaosHost> asked) throws Exception {
