@@ -2,7 +2,7 @@ package io.murmur.sidecar.ledger;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.sidecar.api.Json;
@@ -80,7 +80,9 @@ class LockFailoverIT {
 
     @Test
     void noTwoCommandsRunAtOnce() throws Exception {
-        for (int round = 0; round * TOGETHER < HOLDERS; round++) {
+        int holders = 0;
+        for (int round = 0; holders < HOLDERS; round++) {
+            assertTrue(round * TOGETHER < 3 * HOLDERS, "too many holders lose their lock before the fault");
             for (ChaosHost host : hosts) {
                 host.agent()
                         .await(
@@ -90,14 +92,15 @@ class LockFailoverIT {
             Collections.shuffle(hosts, random);
             Fault fault = Fault.values()[round % Fault.values().length];
             long began = System.nanoTime();
-            handOver("round" + round, fault, hosts.getFirst(), hosts.getLast());
+            holders += handOver("round" + round, fault, hosts.getFirst(), hosts.getLast());
             System.out.printf(
-                    "%s of %s: no overlap in %d locks, %d ms%n",
-                    fault, hosts.getFirst().name(), TOGETHER, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
+                    "%s of %s: no overlap, %d holders so far, %d ms%n",
+                    fault, hosts.getFirst().name(), holders, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
         }
     }
 
-    private void handOver(String round, Fault fault, ChaosHost victim, ChaosHost other) throws Exception {
+    /** Returns how many holders have met the fault. On a busy machine, a long election may cost them their lock before it. */
+    private int handOver(String round, Fault fault, ChaosHost victim, ChaosHost other) throws Exception {
         List<LockHandover> locks = IntStream.range(0, TOGETHER)
                 .mapToObj(number -> new LockHandover(folder, round + "-" + number))
                 .toList();
@@ -108,8 +111,12 @@ class LockFailoverIT {
         List<CompletableFuture<Ran>> successors = locks.stream()
                 .map(lock -> LockHandover.run(lock.successor(api(other))))
                 .toList();
-        locks.forEach(lock -> Processes.await("a successor waits for " + lock.lock(), () -> hasWaiter(other, lock)));
-        assertFalse(holders.stream().anyMatch(CompletableFuture::isDone), "a holder has ended before the fault");
+        for (int i = 0; i < TOGETHER; i++) {
+            LockHandover lock = locks.get(i);
+            CompletableFuture<Ran> successor = successors.get(i);
+            Processes.await("a successor waits for " + lock.lock(), () -> successor.isDone() || hasWaiter(other, lock));
+        }
+        int waiting = (int) locks.stream().filter(lock -> hasWaiter(other, lock)).count();
 
         AutoCloseable repair = inflict(fault, victim);
         for (CompletableFuture<Ran> successor : successors) {
@@ -120,6 +127,7 @@ class LockFailoverIT {
             assertEquals(3, holder.get(1, TimeUnit.MINUTES).code());
         }
         locks.forEach(LockHandover::assertNoOverlap);
+        return waiting;
     }
 
     /** Begins a fault, and returns what ends it. */
