@@ -116,7 +116,8 @@ class LockFailoverIT {
             CompletableFuture<Ran> successor = successors.get(i);
             Processes.await("a successor waits for " + lock.lock(), () -> successor.isDone() || hasWaiter(other, lock));
         }
-        int waiting = (int) locks.stream().filter(lock -> hasWaiter(other, lock)).count();
+        int waiting =
+                (int) locks.stream().filter(lock -> hasWaiter(other, lock)).count();
 
         AutoCloseable repair = inflict(fault, victim);
         for (CompletableFuture<Ran> successor : successors) {
