@@ -38,11 +38,25 @@ final class MarkFiles implements Closeable {
     private long sequence;
 
     MarkFiles(Path folder, String member, ShardSeat seat) {
-        Path outside = requireNonNull(folder.getParent()).resolveSibling("marks");
-        this.paths =
-                List.of(folder.resolve("mark"), outside.resolve(folder.toFile().getName()));
+        this.paths = paths(folder);
         this.member = member;
         this.seat = seat;
+    }
+
+    private static List<Path> paths(Path folder) {
+        Path outside = requireNonNull(folder.getParent()).resolveSibling("marks");
+        return List.of(folder.resolve("mark"), outside.resolve(folder.toFile().getName()));
+    }
+
+    /** Reads the index of the highest acknowledged entry, whichever member wrote it. It is -1 without a mark. */
+    static long readLastIndex(Path folder) throws IOException {
+        for (Path path : paths(folder)) {
+            Optional<Stored> stored = FramedFiles.readFirst(path, FORMAT);
+            if (stored.isPresent()) {
+                return stored.get().mark().lastIndex();
+            }
+        }
+        return -1;
     }
 
     /** Returns the newer intact copy, and reports a copy that is lost. A new replica has none, nor has an older release. */

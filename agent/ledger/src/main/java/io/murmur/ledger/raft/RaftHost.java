@@ -184,6 +184,14 @@ public final class RaftHost implements AutoCloseable {
                 .resolve(groupId(charter, shard).getUuid().toString());
     }
 
+    /**
+     * Returns the index of the highest entry that the replica in a folder has acknowledged. It is -1 if the folder has
+     * no mark, and {@link Long#MAX_VALUE} if the replica has lost an unknown number of entries.
+     */
+    public static long acknowledgedIndex(Path folder) throws IOException {
+        return MarkFiles.readLastIndex(folder);
+    }
+
     /** Returns the first cause of a failure, in one line. */
     public static String describe(Throwable failure) {
         Throwable cause = failure.getCause();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerSettings;
@@ -85,6 +86,7 @@ class LedgerDamageIT {
     }
 
     @Test
+    @Tag("campaign")
     void aLeaderDoesNotPassOnASnapshotThatWasDamagedWhileItRan(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
             cluster.pacing = new LedgerSettings.Pacing(

@@ -188,6 +188,7 @@ class CrashRepairTest {
     void theOuterMarkOutlivesTheWholeFolder() throws IOException {
         ReplicaMark mark = repair(false).mark();
         ReplicaDamage.DELETION.apply(directory, ReplicaDamage.Target.SHARD_CONTENT, new Random(0));
+        assertEquals(5, RaftHost.acknowledgedIndex(folder));
         CrashRepair.Result result = repair(false);
         assertEquals(mark, result.mark());
         assertTrue(result.loss().isPresent());
