@@ -1,13 +1,16 @@
 package io.murmur.ledger.raft;
 
 import java.io.IOException;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -22,19 +25,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerSurvey {
 
-    /** A member that has not won after this many rounds cannot win, and is no longer waited for. */
-    private static final int ROUNDS_MAX = 100;
+    /** One failure may be a pause or a connection that is being reopened. After this many, a member is unreachable. */
+    private static final int FAILURES_MAX = 3;
 
     /** No member has this id. So a pre-vote in its name is always refused, changes nothing, and names the last entry. */
     private static final ByteString REQUESTOR = ByteString.copyFromUtf8("survey");
 
+    private final Map<RaftPeerId, TermIndex> lastEntries = new HashMap<>();
+    private final Map<RaftPeerId, Integer> failures = new HashMap<>();
+
+    /** The longest log of a reachable member. It is null until each member has answered or is unreachable. */
     private volatile @Nullable TermIndex longest;
+
     private volatile boolean finished;
 
-    /** Returns whether the replica may support a candidate with this last entry. Before the first round it may not. */
+    /** Returns whether the replica may support a candidate with this last entry. */
     boolean permits(TermIndex candidate) {
         TermIndex known = longest;
         return finished || (known != null && (known.getTerm() == 0 || candidate.compareTo(known) >= 0));
+    }
+
+    static boolean isSurvey(RequestVoteRequestProto request) {
+        return request.getServerRequest().getRequestorId().equals(REQUESTOR);
     }
 
     boolean isFinished() {
@@ -47,45 +59,57 @@ final class PeerSurvey {
 
     /** Repeats the survey twice per election timeout until it is finished. */
     void run(RaftServer.Division division) {
-        TermIndex previous = TermIndex.PROTO_DEFAULT;
-        int rounds = 0;
         while (!finished && division.getInfo().isAlive()) {
-            TermIndex found = askAll(division);
-            rounds = found.equals(previous) && division.getInfo().getLeaderId() == null ? rounds + 1 : 0;
-            previous = found;
-            longest = rounds < ROUNDS_MAX ? found : TermIndex.PROTO_DEFAULT;
+            Map<RaftPeerId, CompletableFuture<Optional<TermIndex>>> asked = new HashMap<>();
+            for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
+                if (!peer.getId().equals(division.getId())) {
+                    asked.put(
+                            peer.getId(),
+                            CompletableFuture.supplyAsync(() -> ask(division, peer), Thread::startVirtualThread));
+                }
+            }
+            Map<RaftPeerId, Optional<TermIndex>> answers = new HashMap<>();
+            asked.forEach((peer, answer) -> answers.put(peer, answer.join()));
+            record(answers);
             LockSupport.parkNanos(division.properties().minRpcTimeout().toLong(TimeUnit.NANOSECONDS) / 2);
         }
     }
 
-    private static TermIndex askAll(RaftServer.Division division) {
-        List<CompletableFuture<TermIndex>> answers = division.getRaftConf().getAllPeers().stream()
-                .filter(peer -> !peer.getId().equals(division.getId()))
-                .map(peer -> CompletableFuture.supplyAsync(() -> ask(division, peer), Thread::startVirtualThread))
-                .toList();
-        return answers.stream()
-                .map(CompletableFuture::join)
-                .max(TermIndex::compareTo)
-                .orElse(TermIndex.PROTO_DEFAULT);
+    /** Takes the answers of one round. A member that has not answered has an empty one. */
+    void record(Map<RaftPeerId, Optional<TermIndex>> answers) {
+        lastEntries.keySet().retainAll(answers.keySet());
+        failures.keySet().retainAll(answers.keySet());
+        boolean complete = true;
+        for (var answer : answers.entrySet()) {
+            RaftPeerId peer = answer.getKey();
+            if (answer.getValue().isPresent()) {
+                lastEntries.put(peer, answer.getValue().get());
+                failures.remove(peer);
+            } else if (failures.merge(peer, 1, Integer::sum) >= FAILURES_MAX) {
+                lastEntries.put(peer, TermIndex.PROTO_DEFAULT);
+            }
+            complete &= lastEntries.containsKey(peer);
+        }
+        if (complete) {
+            longest = lastEntries.values().stream().max(TermIndex::compareTo).orElse(TermIndex.PROTO_DEFAULT);
+        }
     }
 
-    private static TermIndex ask(RaftServer.Division division, RaftPeer peer) {
+    private static Optional<TermIndex> ask(RaftServer.Division division, RaftPeer peer) {
         var header = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(REQUESTOR)
                 .setReplyId(peer.getId().toByteString())
                 .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
                         division.getMemberId().getGroupId()));
-        // The highest possible entry passes the peer's own conditions for votes.
         RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
                 .setServerRequest(header)
                 .setPreVote(true)
-                .setCandidateLastEntry(ReplicaMark.UNKNOWN.toProto())
                 .build();
         try {
-            return TermIndex.valueOf(
-                    division.getRaftServer().getServerRpc().requestVote(request).getLastEntry());
+            return Optional.of(TermIndex.valueOf(
+                    division.getRaftServer().getServerRpc().requestVote(request).getLastEntry()));
         } catch (IOException | RuntimeException _) {
-            return TermIndex.PROTO_DEFAULT;
+            return Optional.empty();
         }
     }
 }

@@ -133,6 +133,10 @@ final class RaftGate implements ServerInterceptor {
                 reaches(
                         install.getServerRequest(),
                         machine -> machine.seat().mayFollow(install.getLeaderTerm()) && !machine.isLoading());
+            // Others would wait in vain for a member that cannot win.
+            case RequestVoteRequestProto survey
+            when PeerSurvey.isSurvey(survey) ->
+                reaches(survey.getServerRequest(), machine -> machine.guard().mayLead());
             case RequestVoteRequestProto vote -> {
                 TermIndex last = TermIndex.valueOf(vote.getCandidateLastEntry());
                 yield reaches(
@@ -141,9 +145,7 @@ final class RaftGate implements ServerInterceptor {
                                 && machine.guard().mayVoteFor(last));
             }
             case StartLeaderElectionRequestProto start ->
-                reaches(
-                        start.getServerRequest(),
-                        machine -> machine.guard().loss().isEmpty());
+                reaches(start.getServerRequest(), machine -> machine.guard().mayLead());
             default -> false;
         };
     }

@@ -87,6 +87,14 @@ final class ReplicaGuard implements Closeable {
         return (loss == null || mark.compareLast(candidate) <= 0) && survey.permits(candidate);
     }
 
+    boolean mayLead() {
+        RaftServer.Division opened = division;
+        return loss == null
+                && opened != null
+                && opened.getRaftConf().getCurrentPeers().stream()
+                        .anyMatch(peer -> peer.getId().equals(opened.getId()));
+    }
+
     /** Learns from a leader's request how far the log is committed, and how far this replica once knew it to be. */
     void observe(AppendEntriesRequestProto append) {
         if (survey.isFinished()) {

@@ -33,7 +33,7 @@ class DamageCampaignIT {
         run(folder, 0, 20);
     }
 
-    /** {@code -Ddamage.seed=N -Ddamage.cases=1} repeats one case. */
+    /** {@code -Ddamage.seed=N -Ddamage.cases=1} repeats one case, and {@code -Ddamage.kind=OLD_COPY} runs one kind. */
     @Test
     @Tag("campaign")
     @Timeout(3600)
@@ -56,7 +56,8 @@ class DamageCampaignIT {
         }
         // Each incident has many forms.
         faults.addAll(List.of(Incident.values()));
-        return faults;
+        String kind = System.getProperty("damage.kind", "");
+        return faults.stream().filter(fault -> fault.toString().contains(kind)).toList();
     }
 
     private static void run(Path folder, int firstSeed, int cases) {

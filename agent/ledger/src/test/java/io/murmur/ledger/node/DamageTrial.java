@@ -139,7 +139,13 @@ final class DamageTrial {
         }
         Map<String, Bytes> found = new TreeMap<>();
         cluster.at(intact).list("", "", 100).join().values().forEach(value -> found.put(value.key(), value.value()));
-        assertEquals(acknowledged.keySet(), found.keySet(), "acknowledged writes are lost");
+        assertEquals(
+                acknowledged.keySet(),
+                found.keySet(),
+                () -> "acknowledged writes are lost; " + names + " "
+                        + cluster.events.stream()
+                                .filter(event -> !(event instanceof LedgerEvent.Rooted))
+                                .toList());
         assertTrue(acknowledged.equals(found), "acknowledged values have changed");
         if (refusal.isPresent()) {
             assertTrue(hits(Target.MEMBER_FILE) || hits(Target.SHARD_FOLDER), refusal.get());
