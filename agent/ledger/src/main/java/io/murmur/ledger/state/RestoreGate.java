@@ -55,7 +55,6 @@ final class RestoreGate {
             throw new LedgerException(LedgerException.Reason.FULL, "a shard may hold " + bytesMax + " bytes");
         }
         loaded.forEach(row -> rows.write(new LedgerValue(row.key(), row.value(), version)));
-        feed.skip();
     }
 
     private long version(long id) {

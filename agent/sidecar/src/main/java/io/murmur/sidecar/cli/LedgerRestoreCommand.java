@@ -8,7 +8,11 @@ import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerStatusDocument;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -16,6 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "restore", description = "Load a backup into a running ledger, which serves no keys meanwhile.")
 final class LedgerRestoreCommand extends ApiCommand {
     private static final String PATH = "/v1/ledger-restores";
+    private static final int FRAMES_IN_FLIGHT = 4;
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(1);
 
     @Parameters(paramLabel = "FILE", description = "The file that `backup` or `recover` wrote.")
@@ -37,13 +42,12 @@ final class LedgerRestoreCommand extends ApiCommand {
     @Override
     public Integer call() {
         Client client = client();
-        BackupFile.Description backup = BackupFile.read(file, _ -> {});
-        RestoreDocument begun = begin(client, backup);
+        long[] shardBytes = new long[shards(client)];
+        BackupFile.Description backup = BackupFile.read(file, frame -> LedgerRestore.weigh(frame.rows(), shardBytes));
+        RestoreDocument begun = begin(client, backup, shardBytes);
         String path = PATH + "/" + begun.restore();
         try {
-            BackupFile.Description sent = BackupFile.read(
-                    file, rows -> client.post(path + "/rows", BackupFrame.FORMAT.encode(rows), STEP_TIMEOUT));
-            if (!sent.equals(backup)) {
+            if (!upload(client, path + "/rows").equals(backup)) {
                 throw new Failure(Failure.NO, file + " has changed meanwhile");
             }
             client.post(path + "/finish", new byte[0], STEP_TIMEOUT);
@@ -63,13 +67,34 @@ final class LedgerRestoreCommand extends ApiCommand {
         return 0;
     }
 
-    private RestoreDocument begin(Client client, BackupFile.Description backup) {
+    private static int shards(Client client) {
         LedgerStatusDocument status = Json.read(client.get("/v1/ledger-status"), LedgerStatusDocument.class);
         if (status.shards().isEmpty()) {
             throw new Failure(Failure.UNREACHABLE, String.join("; ", status.troubles()));
         }
-        long[] bytes = new long[status.shards().size()];
-        BackupFile.read(file, frame -> LedgerRestore.weigh(frame.rows(), bytes));
+        return status.shards().size();
+    }
+
+    /** Sends a few frames at a time, so that reading, replicating and syncing overlap. */
+    private BackupFile.Description upload(Client client, String path) {
+        Deque<CompletableFuture<String>> pending = new ArrayDeque<>();
+        try {
+            BackupFile.Description sent = BackupFile.read(file, rows -> {
+                if (pending.size() == FRAMES_IN_FLIGHT) {
+                    pending.remove().join();
+                }
+                byte[] frame = BackupFrame.FORMAT.encode(rows);
+                pending.add(CompletableFuture.supplyAsync(
+                        () -> client.post(path, frame, STEP_TIMEOUT), Thread::startVirtualThread));
+            });
+            pending.forEach(CompletableFuture::join);
+            return sent;
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof Failure failure ? failure : e;
+        }
+    }
+
+    private RestoreDocument begin(Client client, BackupFile.Description backup, long[] bytes) {
         var request = new RestoreRequestDocument(
                 backup.counter(), margin, Arrays.stream(bytes).boxed().toList(), replace);
         try {
