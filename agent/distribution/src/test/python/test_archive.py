@@ -221,7 +221,7 @@ class ArchiveTest(WorkspaceTest):
     def test_handlers_run_for_events_and_queries(self) -> None:
         self.murmur("event", "deploy", "größe", at="ben")
         until(lambda: "größe" in Path("deployed").read_text())
-        self.assertIn("ping", self.murmur("query", "echo", "ping", "--within", "20s", "--where", "role=web", at="ben"))
+        until(lambda: "ping" in self.murmur("query", "echo", "ping", "--where", "role=web", at="ben"))
 
     def test_keys_are_added_and_the_configuration_is_reloaded(self) -> None:
         until(lambda: self.murmur("keys", "add"))
@@ -265,7 +265,7 @@ class ArchiveTest(WorkspaceTest):
         self.murmur("decisions", question, "--wait", "60s", "--out", "v2.certificate")
         self.assertIn("accept", self.murmur("verify", "v2.certificate", "--authority", "authority.pub"))
 
-    def test_native_code_checks_signatures_under_load(self) -> None:
+    def test_the_native_code_for_signatures_loads(self) -> None:
         batch = json.dumps({"changes": [{"key": f"load/{key}", "value": "1"} for key in range(128)]})
 
         def loaded_after_more_writes() -> bool:

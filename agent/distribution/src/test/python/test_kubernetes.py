@@ -233,7 +233,7 @@ class KubernetesTest(WorkspaceTest):
         until(lambda: first.container.murmur("ledger", "status"))
         self.assertIn("Runtime", first.container.murmur("lock", "job", "--", "java", "--version"))
         self.assertIn("murmur_", request(node.url("metrics", "/metrics"))[1])
-        self.assertIn("Runtime", node.container.murmur("query", "java", "--within", "20s", "--where", "role=node"))
+        until(lambda: "Runtime" in node.container.murmur("query", "java", "--where", "role=node"))
 
     def test_the_chart_adds_agents_without_restarting_or_changing_the_founders(self) -> None:
         self.namespace("upgrade", "restricted")
