@@ -211,7 +211,7 @@ public final class Documents {
     /**
      * Everything that a stranger needs to check what this agent holds under a key.
      *
-     * @param verdict {@code present} or {@code absent}
+     * @param verdict {@code present}; {@code deleted} if the entry is a tombstone; {@code absent} if there is no entry
      * @param keyBase64 the key in Base64
      * @param scope of the key
      * @param place in the trie: the hash of the key, with its first bit set unless the scope is {@code swarm}

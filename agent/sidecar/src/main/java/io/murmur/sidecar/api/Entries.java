@@ -209,7 +209,7 @@ final class Entries {
             entry.encode(entryBytes, 0);
         }
         return new ProofDocument(
-                entry == null ? "absent" : "present",
+                entry == null ? "absent" : entry.isTombstone() ? "deleted" : "present",
                 Documents.base64(key),
                 Documents.lower(scope),
                 place.hex(),

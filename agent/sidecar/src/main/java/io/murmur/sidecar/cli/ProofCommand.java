@@ -109,7 +109,11 @@ final class ProofCommand extends ApiCommand {
 
     private static void print(ProofDocument proof, PrintWriter out) {
         EntryDocument content = proof.content();
-        out.println(proof.verdict() + (content == null ? "" : " = " + content.content()));
+        if (content != null && content.kind().equals("tombstone")) {
+            out.println("deleted"); // by the kind, because the verdict of an older agent is "present"
+        } else {
+            out.println(proof.verdict() + (content == null ? "" : " = " + content.content()));
+        }
         OwnedName owned = OwnedName.read(whole(proof));
         if (owned != null) {
             owned.writers().forEach(writer -> out.println("writer " + writer.hex()));

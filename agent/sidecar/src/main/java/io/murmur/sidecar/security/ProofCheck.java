@@ -23,7 +23,7 @@ public final class ProofCheck {
     public record Finding(boolean holds, String words) {}
 
     /**
-     * Checks the claim that a key is present or absent.
+     * Checks the claim that a key is present, deleted or absent.
      *
      * @param proof in Base64
      * @param entry in Base64; null if the key is claimed to be absent
@@ -66,12 +66,15 @@ public final class ProofCheck {
                 || !Arrays.equals(entry.keyBytes(), key)) {
             return new Finding(false, "NOT PROVED: the entry is not the one that the proof shows");
         }
+        String verified = entry.isTombstone()
+                ? "verified: the key is deleted, and its tombstone is under this root"
+                : "verified: the entry is under this root";
         if (entry.sealLength() == 0) {
-            return new Finding(true, "verified: the entry is under this root; its owner did not sign it");
+            return new Finding(true, verified + "; its owner did not sign it");
         }
         boolean genuine = new SealVerifier(hasher, 1).genuine(entry);
         return genuine
-                ? new Finding(true, "verified: the entry is under this root, signed by its owner")
+                ? new Finding(true, verified + ", signed by its owner")
                 : new Finding(false, "NOT PROVED: the owner's signature is wrong");
     }
 }

@@ -135,6 +135,17 @@ class ApiIT {
     }
 
     @Test
+    void theProofOfADeletedKeySaysDeleted() throws IOException, InterruptedException {
+        api.put("/v1/entries/withdrawn", "true");
+        api.delete("/v1/entries/withdrawn");
+        ProofDocument proof = Json.read(api.get("/v1/proofs/withdrawn").body(), ProofDocument.class);
+        assertEquals("deleted", proof.verdict());
+        ProofCheck.Finding finding =
+                ProofCheck.check(Scope.SWARM, "withdrawn", proof.proof(), proof.entry(), Hash.parse(proof.root()));
+        assertTrue(finding.holds() && finding.words().contains("the key is deleted"), finding::words);
+    }
+
+    @Test
     void aProofConvincesAStrangerAndAChangedOneDoesNot() throws IOException, InterruptedException {
         api.put("/v1/entries/proved", "true");
         ProofDocument present = Json.read(api.get("/v1/proofs/proved").body(), ProofDocument.class);
