@@ -1,0 +1,100 @@
+package io.murmur.sidecar.authority;
+
+import io.murmur.hierarchical.agreement.Block;
+import io.murmur.hierarchical.agreement.BlockChoice;
+import io.murmur.hierarchical.agreement.Phase;
+import io.murmur.hierarchical.agreement.QuestionResult;
+import io.murmur.hierarchical.agreement.Vote;
+import io.murmur.hierarchical.agreement.VoterReport;
+import io.murmur.hierarchical.decision.Certificate;
+import io.murmur.hierarchical.decision.DecisionRecord;
+import io.murmur.hierarchical.decision.Epoch;
+import io.murmur.hierarchical.decision.EpochTrail;
+import io.murmur.hierarchical.decision.EpochVoter;
+import io.murmur.hierarchical.decision.Founding;
+import io.murmur.hierarchical.decision.Question;
+import io.murmur.hierarchical.decision.QuorumLevel;
+import io.murmur.hierarchical.decision.Standing;
+import io.murmur.hierarchical.decision.WeightRule;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.OwnedKey;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.security.OwnerKey;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes certificates with Murmur's own classes and real signatures. */
+final class SignedRecords {
+    static final String QUESTION = "roll out v2";
+
+    private static final long MILLIS = 1_800_000_000_000L;
+
+    private final Hasher hasher = new Hasher();
+    private final OwnerKey authority = key(0);
+    private final List<OwnerKey> voters;
+
+    SignedRecords(int size) {
+        voters = IntStream.rangeClosed(1, size)
+                .mapToObj(this::key)
+                .sorted((one, other) -> Arrays.compareUnsigned(
+                        one.publicKey().toArray(), other.publicKey().toArray()))
+                .toList();
+    }
+
+    private OwnerKey key(int number) {
+        byte[] secret = new byte[OwnerKey.SECRET_BYTES];
+        Arrays.fill(secret, (byte) number);
+        return OwnerKey.of(secret, hasher);
+    }
+
+    Bytes authority() {
+        return authority.publicKey();
+    }
+
+    Epoch epoch(@Nullable Epoch before, WeightRule rule, QuorumLevel level, List<Standing> standings) {
+        List<EpochVoter> listed = IntStream.range(0, voters.size())
+                .mapToObj(voter -> new EpochVoter(voters.get(voter).publicKey(), 0, standings.get(voter)))
+                .toList();
+        int number = before == null ? 0 : before.number() + 1;
+        Hash previous = before == null ? Hash.ZERO : before.hash();
+        Epoch unweighted = new Epoch(number, MILLIS, previous, Hash.ZERO, rule, level, listed, Hash.ZERO);
+        return Objects.requireNonNull(Epoch.read(unweighted.encode(), hasher));
+    }
+
+    /** Returns the link in which all voters of an epoch name the next one. */
+    EpochTrail.Link link(Epoch before, Epoch next) {
+        BitSet heard = new BitSet();
+        heard.set(voters.size() - 1);
+        VoterReport report = new VoterReport(0, heard, new BitSet(), new BitSet());
+        Block block = Block.of(before.number(), 5, Hash.ZERO, MILLIS, List.of(), report, next.hash(), hasher);
+        return new EpochTrail.Link(signed(block, before, _ -> true), next);
+    }
+
+    DecisionRecord record(Epoch first, List<EpochTrail.Link> links, int[] answers, IntPredicate signs) {
+        EpochTrail trail = new EpochTrail(new Founding(first, authority.sign(Founding.subject(first, hasher))), links);
+        Epoch epoch = trail.end();
+        byte[] key = OwnedKey.of(Hash.of(1, 2, 0, 0), "murmur/question/1".getBytes(StandardCharsets.UTF_8));
+        Bytes question = new Question(QUESTION, Question.YES_OR_NO, MILLIS + 600_000).encode();
+        QuestionResult result = QuestionResult.of(Question.id(key, question, hasher), answers, epoch.voterSet(), false);
+        Hash previous = Hash.of(6, 6, 6, 6);
+        Block block = Block.of(epoch.number(), 7, previous, MILLIS, List.of(result), VoterReport.NONE, Hash.ZERO, hasher);
+        return new DecisionRecord(trail, Bytes.of(key), question, signed(block, epoch, signs));
+    }
+
+    private Certificate signed(Block block, Epoch epoch, IntPredicate signs) {
+        BlockChoice choice = new BlockChoice(block.hash(), -1);
+        List<Vote> precommits = IntStream.range(0, voters.size())
+                .filter(signs)
+                .mapToObj(voter -> new Vote(block.height(), 2, voter, Phase.PRECOMMIT, choice, Bytes.NONE))
+                .map(vote -> vote.signed(voters.get(vote.voter()).sign(vote.subject(epoch.hash(), hasher))))
+                .toList();
+        return new Certificate(block, 2, precommits);
+    }
+}
