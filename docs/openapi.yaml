@@ -4161,7 +4161,7 @@ components:
       properties:
         verdict:
           type: string
-          description: '`present` or `absent`'
+          description: '`present`; `deleted` if the entry is a tombstone; `absent` if there is no entry'
         keyBase64:
           type: string
           description: the key in Base64

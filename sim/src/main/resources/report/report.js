@@ -249,8 +249,8 @@
       return;
     }
     section('Faults' + which,
-      table(['.what went wrong', 'from round', 'to round', 'agents hit', 'the swarm was over it after'],
-        chosen.faults.map(fault => [fault.what, number(fault.from), number(fault.to), number(fault.agents),
+      table(['.what went wrong', 'first round', 'last round', 'the swarm was over it after'],
+        chosen.faults.filter(fault => fault.agents > 0).map(fault => [fault.what, number(fault.from), number(fault.to - 1),
           fault.recoveredRounds === null ? 'not seen' : rounds(fault.recoveredRounds)])),
       make('p', {}, 'Writes that no live agent held at the end: ' + number(chosen.writesLost) + '.'));
   }

@@ -1,5 +1,5 @@
 summary: >
-  One agent in ten is overloaded and soon crashes. Then the next ones are, until half of the swarm is gone. The rest holds
+  Some agents are overloaded, and six crash. That repeats until thirty are gone. The rest holds
   every write, and knows who is gone. When all start again, the swarm is whole within 4 s.
 agents: 60
 timing: network

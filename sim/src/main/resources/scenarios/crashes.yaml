@@ -1,5 +1,5 @@
 summary: >
-  Three times a tenth of the agents crashes, and starts again 12 s later with nothing. The others know of each crash
+  Three times five agents crash, and start again 12 s later with nothing. The others know of each crash
   within 8 s, and no write is lost.
 agents: 50
 timing: network

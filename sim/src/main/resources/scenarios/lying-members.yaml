@@ -1,5 +1,5 @@
 summary: >
-  For 20 s a tenth of the members lies in every datagram: about who is alive, what they hold, what others wrote. No write
+  For 20 s five members lie in every datagram: about who is alive, what they hold, what others wrote. No write
   is lost, and 4 s after the last lie all agents agree and know who lives.
 agents: 50
 timing: network

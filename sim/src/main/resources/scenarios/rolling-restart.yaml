@@ -1,5 +1,5 @@
 summary: >
-  All agents are restarted for a new release, five at a time. Each batch leaves, is away for 2 s, and returns with what it
+  Fifty agents are restarted for a new release, five at a time. Each batch leaves, is away for 2 s, and returns with what it
   held. Every write is everywhere within 2 s, and nobody is taken for dead.
 agents: 50
 timing: network

@@ -1,5 +1,5 @@
 summary: >
-  Ten of fifty machines sleep for 20 s, like laptops, and the others count them as dead. When they wake they have
+  Ten machines sleep for 20 s, like laptops, and the others count them as dead. When they wake they have
   everything that was written meanwhile within 4 s, and all know that they live.
 agents: 50
 timing: network

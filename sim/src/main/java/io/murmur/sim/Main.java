@@ -1,30 +1,86 @@
 package io.murmur.sim;
 
 import io.murmur.sim.cli.SimCommand;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.math.BigDecimal;
+import java.util.function.Function;
 import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Starts {@code murmur sim}. */
 public final class Main {
+    /** The exit code of all commands of Murmur for output that cannot be written. */
+    private static final int UNWRITABLE = 4;
+
+    private static final String WHOLE = "a whole number in digits, such as 10000";
+    private static final String SHARE = "a share from 0 to 1, such as 0.1";
+
     private Main() {}
 
     /** Runs the command and exits with its code. */
     public static void main(String[] args) {
         new HeapWatch(System.err::println).start();
-        System.exit(command().execute(args));
+        System.exit(execute(command(), new FileOutputStream(FileDescriptor.out), args));
+    }
+
+    /** Runs a command that prints to a stream, and returns its exit code. */
+    static int execute(CommandLine command, OutputStream stdout, String... args) {
+        CheckedOutput checked = new CheckedOutput(stdout);
+        PrintWriter out = new PrintWriter(checked, true, System.out.charset());
+        int code = command.setOut(out).execute(args);
+        out.flush();
+        String failure = checked.failure();
+        if (failure == null) {
+            return code;
+        }
+        if (!failure.equals("Broken pipe")) { // a reader such as head has all that it wants
+            command.getErr().println("murmur sim: cannot write to standard output: " + failure);
+        }
+        return UNWRITABLE;
     }
 
     static CommandLine command() {
         return new CommandLine(new SimCommand())
+                .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setParameterExceptionHandler((mistake, arguments) -> {
-                    CommandLine line = mistake.getCommandLine();
-                    line.getErr().println("murmur sim: " + mistake.getMessage());
-                    line.getErr().println("`" + line.getCommandSpec().qualifiedName() + " --help` has all options.");
-                    return line.getCommandSpec().exitCodeOnInvalidInput();
-                })
+                .registerConverter(Integer.class, number(Integer::valueOf, WHOLE))
+                .registerConverter(int.class, number(Integer::valueOf, WHOLE))
+                .registerConverter(Long.class, number(Long::valueOf, WHOLE))
+                .registerConverter(Double.class, number(Double::valueOf, SHARE))
+                .registerConverter(double.class, number(Double::valueOf, SHARE))
+                .registerConverter(BigDecimal.class, number(BigDecimal::new, "a number such as 3, or " + SHARE))
+                .setParameterExceptionHandler((mistake, arguments) -> explain(mistake))
                 .setExecutionExceptionHandler((failure, line, parsed) -> {
                     line.getErr().println("murmur sim: " + failure.getMessage());
                     return line.getCommandSpec().exitCodeOnExecutionException();
                 });
+    }
+
+    private static <T> ITypeConverter<T> number(Function<String, T> parser, String expected) {
+        return text -> {
+            try {
+                return parser.apply(text);
+            } catch (NumberFormatException e) {
+                throw new TypeConversionException(
+                        text.matches("-?\\d+") ? text + " is out of range" : "expected " + expected + ", not " + text);
+            }
+        };
+    }
+
+    private static int explain(ParameterException mistake) {
+        CommandLine line = mistake.getCommandLine();
+        line.getErr().println("murmur sim: " + mistake.getMessage());
+        if (mistake instanceof UnmatchedArgumentException unknown
+                && !unknown.getSuggestions().isEmpty()) {
+            line.getErr().println("Did you mean " + String.join(" or ", unknown.getSuggestions()) + "?");
+        }
+        line.getErr().println("`" + line.getCommandSpec().qualifiedName() + " --help` has all options.");
+        return line.getCommandSpec().exitCodeOnInvalidInput();
     }
 }

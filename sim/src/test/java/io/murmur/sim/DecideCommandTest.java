@@ -68,8 +68,35 @@ class DecideCommandTest {
         assertEquals("low-quorum", run.path("scenario").asText());
         assertEquals("low-quorum", run.path("breaks").path(0).asText());
         assertFalse(run.path("violations").isEmpty(), run::toPrettyString);
-        String replay = "replay it with:  ./murmur sim decide --scenario low-quorum --agents 10 --seed 3";
+        String replay = "murmur sim decide --scenario low-quorum --agents 10 --seed 3";
         assertTrue(out.toString().contains(replay), out::toString);
+    }
+
+    @Test
+    void votersWithoutLiarsAreWholeAgents() throws IOException {
+        JsonNode run = decide(0, "--agents 7 --seed 3");
+        assertEquals("decisions", run.path("mode").asText());
+        assertTrue(run.path("decided").asBoolean() && run.path("rounds").asInt() > 0, run::toPrettyString);
+        JsonNode agreement = decide(0, "--agents 7 --byzantine 0");
+        assertEquals("agreement", agreement.path("mode").asText());
+        agreement.fieldNames().forEachRemaining(field -> assertTrue(run.has(field), field));
+    }
+
+    @Test
+    void theSameSeedDrawsTheSameTroubles() throws IOException {
+        ObjectNode one = (ObjectNode) decide(0, "--troubles restart,partition,loss --seed 5");
+        ObjectNode again = (ObjectNode) decide(0, "--troubles loss,restart,partition --seed 5");
+        assertEquals(3, one.path("troubles").size());
+        assertEquals(one.without("wallSeconds"), again.<ObjectNode>without("wallSeconds"));
+    }
+
+    @Test
+    void aQuestionThatStaysOpenFailsWithTheCommandThatReplaysIt() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("lost.yaml"), "{questions: [{at: 1s}], faults: [{kind: crash, agents: [v2, v3]}]}");
+        JsonNode run = decide(1, "--scenario " + file + " --seed 2");
+        assertTrue(run.path("why").asText().contains("is left open at v0"), run::toPrettyString);
+        assertTrue(out.toString().contains("lost.yaml --agents 4 --seed 2"), out::toString);
     }
 
     @Test

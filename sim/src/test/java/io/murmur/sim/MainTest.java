@@ -164,8 +164,7 @@ class MainTest {
         String file = folder.resolve("chaos.json").toString();
         assertEquals(0, run("--chaos", "0.1", "--agents", "8", "--timing", "lockstep", "--json", file), out::toString);
         assertTrue(
-                out.toString().contains("./murmur sim --seed 1 --agents 8 --timing lockstep --chaos 0.1"),
-                out::toString);
+                out.toString().contains("murmur sim --seed 1 --agents 8 --timing lockstep --chaos 0.1"), out::toString);
         assertTrue(out.toString().contains("slept"), out::toString);
         assertEquals(0, run("replay", "--of", file, "--agents", "0", "--rounds", "3"), out::toString);
     }
@@ -201,7 +200,6 @@ class MainTest {
                 "replay --agents 1 --rounds 1 --swarm 9 --hash abc",
                 "replay --agents 1 --rounds 1 --of no/such/file.json",
                 "--seed 2 replay --agents 1 --rounds 1 --swarm 9",
-                "decide",
                 "decide --agents 0",
                 "decide --agents 1025",
                 "decide --agents 10 --byzantine 10",

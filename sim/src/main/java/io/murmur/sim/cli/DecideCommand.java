@@ -1,11 +1,19 @@
 package io.murmur.sim.cli;
 
 import io.murmur.hierarchical.agreement.VoterSet;
+import io.murmur.hierarchical.decision.Epoch;
+import io.murmur.sim.decide.DecisionsPlan;
+import io.murmur.sim.decide.DecisionsReport;
+import io.murmur.sim.decide.DecisionsResult;
+import io.murmur.sim.decide.DecisionsRun;
 import io.murmur.sim.decide.Lies;
+import io.murmur.sim.decide.RoughStart;
 import io.murmur.sim.decide.VotingPlan;
 import io.murmur.sim.decide.VotingReport;
 import io.murmur.sim.decide.VotingResult;
 import io.murmur.sim.decide.VotingRun;
+import io.murmur.sim.report.ReplayLine;
+import io.murmur.sim.scenario.DecisionsScenarioReader;
 import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.VotingScenarioReader;
 import java.io.IOException;
@@ -14,7 +22,10 @@ import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,20 +33,23 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Simulates voters that decide, although some of them lie. */
+/** Simulates voters that decide: whole agents under faults, or only their agreement if some of them lie. */
 @Command(
         name = "decide",
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class,
         sortOptions = false,
-        description =
-                "Simulates voters that decide one question, although some of them lie. They run the agreement of real"
-                        + " agents, over a network that loses, delays and cuts for 10 s and is timely then.",
+        description = {
+            "Simulates voters that decide. Without liars it runs whole agents, with many questions under restarts, restores,"
+                    + " partitions and changes of voters. It checks that each question gets exactly one result.",
+            "With liars, or with more than " + Epoch.VOTERS_MAX + " voters, it runs only their agreement on one block."
+        },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every invariant held, and the voters decided if less than a third of them lie",
             "1:an invariant did not hold, or there was no decision although one was promised",
-            "2:the command is wrong"
+            "2:the command is wrong",
+            "4:standard output cannot be written"
         })
 final class DecideCommand implements Callable<Integer> {
     private static final int SEEDS_MAX = 1_000_000;
@@ -51,18 +65,26 @@ final class DecideCommand implements Callable<Integer> {
             names = "--agents",
             paramLabel = "N",
             description = "Agents that vote, 1 to " + VoterSet.MAX
-                    + ", liars among them. Default: the scenario's; without one this is required.")
+                    + ", liars among them. Default: the scenario's; else " + DecisionsPlan.VOTERS_DEFAULT
+                    + ". Given alone, they decide one question over a network that loses, delays and cuts for 10 s.")
     @Nullable
     Integer agents;
 
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
-            description =
-                    "A file, or the name of a ready scenario: which agents lie, and how; what the network does; which"
-                            + " rules are broken.")
+            description = "A file, or the name of a ready scenario: questions and faults, or liars and broken rules.")
     @Nullable
     String scenario;
+
+    @Option(
+            names = "--troubles",
+            paramLabel = "KIND",
+            split = ",",
+            description =
+                    "Each seed draws a mix of these: restart, restore, absence, partition, loss, cancel, replace, fork,"
+                            + " clock, flood, forget, or all. Default: all, if no other option says what happens.")
+    List<String> troubles = new ArrayList<>();
 
     @Option(
             names = "--byzantine",
@@ -98,7 +120,42 @@ final class DecideCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        VotingPlan first = check();
+        check();
+        DecisionsPlan decisions = decisionsPlan();
+        if (decisions != null) {
+            return runAgents(decisions.voters(), decisions.seed(), decisions::withSeed);
+        }
+        VotingPlan voting = scenario == null ? described() : read(scenario);
+        return voting.suitsWholeAgents()
+                ? runAgents(
+                        voting.voters(),
+                        voting.seed(),
+                        each -> voting.withSeed(each).forWholeAgents())
+                : runAgreement(seed == null ? voting : voting.withSeed(seed));
+    }
+
+    private int runAgents(int voters, long plannedSeed, LongFunction<DecisionsPlan> plans) throws IOException {
+        long firstSeed = seed == null ? plannedSeed : seed;
+        List<DecisionsResult> results = LongStream.range(0, seeds)
+                .parallel()
+                .mapToObj(run -> DecisionsRun.of(plans.apply(firstSeed + run)))
+                .toList();
+        DecisionsReport report = new DecisionsReport(results, scenario, failed -> replay(voters, failed));
+        report.print(spec().commandLine().getOut());
+        if (json != null) {
+            report.write(json);
+        }
+        return results.stream().allMatch(DecisionsResult::isPassed) ? 0 : 1;
+    }
+
+    private String replay(int voters, long failedSeed) {
+        return ReplayLine.sim() + " decide"
+                + (scenario == null ? "" : " --scenario " + ReplayLine.quoted(scenario))
+                + (troubles.isEmpty() ? "" : " --troubles " + String.join(",", troubles))
+                + " --agents " + voters + " --seed " + failedSeed;
+    }
+
+    private int runAgreement(VotingPlan first) throws IOException {
         int voters = first.voters();
         if (voters >= MANY) {
             spec().commandLine()
@@ -119,7 +176,7 @@ final class DecideCommand implements Callable<Integer> {
         return results.stream().allMatch(VotingResult::isPassed) ? 0 : 1;
     }
 
-    private VotingPlan check() {
+    private void check() {
         CommandSpec run = spec().parent();
         if (run != null && !run.commandLine().getParseResult().matchedOptions().isEmpty()) {
             throw wrong("all options go behind the word decide");
@@ -131,14 +188,36 @@ final class DecideCommand implements Callable<Integer> {
         if (obstacle != null) {
             throw wrong("--json " + json + " " + obstacle);
         }
-        VotingPlan plan = scenario == null ? described() : read(scenario);
-        return seed == null ? plan : plan.withSeed(seed);
+        boolean hasLiars = byzantine != null || lies != null;
+        if (scenario != null && hasLiars) {
+            throw wrong("--byzantine and --lies do not go with --scenario, which says what liars do");
+        }
+        if (!troubles.isEmpty() && (scenario != null || hasLiars)) {
+            throw wrong("--troubles does not go with --scenario, --byzantine or --lies");
+        }
+        List<String> known = DecisionsScenarioReader.troubleWords();
+        if (!known.containsAll(troubles)) {
+            throw wrong("--troubles " + String.join(",", troubles) + ": expected some of " + String.join(", ", known));
+        }
+        if (scenario == null && agents == null && !hasLiars && troubles.isEmpty()) {
+            troubles = List.of("all");
+        }
+    }
+
+    /** Returns the plan of the troubles, or of a scenario with questions or faults; else null. */
+    private @Nullable DecisionsPlan decisionsPlan() {
+        try {
+            if (scenario != null) {
+                return DecisionsScenarioReader.read(scenario, agents);
+            }
+            int voters = agents == null ? DecisionsPlan.VOTERS_DEFAULT : agents;
+            return troubles.isEmpty() ? null : DecisionsPlan.of(voters, DecisionsScenarioReader.troubles(troubles));
+        } catch (ScenarioException | IllegalArgumentException mistake) {
+            throw wrong(mistake.getMessage());
+        }
     }
 
     private VotingPlan read(String nameOrFile) {
-        if (byzantine != null || lies != null) {
-            throw wrong("--byzantine and --lies do not go with --scenario, which says what liars do");
-        }
         try {
             return VotingScenarioReader.read(nameOrFile, agents);
         } catch (ScenarioException mistake) {
@@ -153,6 +232,9 @@ final class DecideCommand implements Callable<Integer> {
         }
         BigDecimal liars = byzantine == null ? BigDecimal.ZERO : byzantine;
         try {
+            if (byzantine == null && lies == null && agents <= Epoch.VOTERS_MAX) {
+                return new VotingPlan(agents, List.of(), RoughStart.USUAL, VotingPlan.CRASHES_USUAL, Set.of(), 1);
+            }
             int count = count(liars, agents);
             return VotingPlan.of(agents, count, lies == null ? VotingPlan.worst(agents, count) : lies, 1);
         } catch (IllegalArgumentException | ArithmeticException impossible) {
@@ -177,7 +259,7 @@ final class DecideCommand implements Callable<Integer> {
         return spec;
     }
 
-    private ParameterException wrong(String why) {
+    private ParameterException wrong(@Nullable String why) {
         return new ParameterException(spec().commandLine(), why);
     }
 }

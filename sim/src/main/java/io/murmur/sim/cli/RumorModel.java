@@ -6,6 +6,7 @@ import io.murmur.sim.oracle.Theory;
 import io.murmur.sim.report.Distribution;
 import io.murmur.sim.report.JsonResults;
 import io.murmur.sim.report.Percent;
+import io.murmur.sim.report.ReplayLine;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Expectations;
 import io.murmur.sim.scenario.Scenario;
@@ -95,15 +96,14 @@ final class RumorModel {
     private void print(PrintWriter out, Distribution rounds, double millis) {
         out.printf(
                 Locale.ROOT,
-                "rumor model: %,d agents, %d contacts a round, loss %s, %d seeds from %d on%n"
+                "rumor model: %,d agents, %d contacts a round, loss %s, %s%n"
                         + "  rounds until all hold it: mean %.2f, 99th percentile %d, worst %d"
                         + " (theory says %.1f without loss)%n"
                         + "  %.0f ms a run%n",
                 scenario.agents(),
                 contacts,
                 Percent.of(scenario.network().loss()),
-                rounds.runs(),
-                seed,
+                ReplayLine.seeds(rounds.runs(), seed),
                 rounds.mean(),
                 rounds.p99(),
                 rounds.max(),

@@ -1,6 +1,7 @@
 package io.murmur.sim.cli;
 
 import io.murmur.sim.check.Violation;
+import io.murmur.sim.report.ReplayLine;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Result;
@@ -56,7 +57,8 @@ final class ShrinkOptions {
         }
         Options options = result.options();
         String invariant = result.violations().getFirst().invariant();
-        String command = "./murmur sim --scenario " + file + (options.end() == Options.End.HELD ? " --until held" : "");
+        String command = ReplayLine.sim() + " --scenario " + ReplayLine.quoted(String.valueOf(file))
+                + (options.end() == Options.End.HELD ? " --until held" : "");
         String words =
                 "# The smallest scenario found that breaks \"%s\". Run it with: %s%n".formatted(invariant, command);
         Scenario seeded = failed.withSeed(options.seed());

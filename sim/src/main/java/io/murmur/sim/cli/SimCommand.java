@@ -39,7 +39,11 @@ import picocli.CommandLine.Spec;
                 "Simulates a swarm of agents, up to millions, in one process: the same protocol code that an agent"
                         + " runs, on a virtual network and in virtual time. One seed, one run, on any number of threads.",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:every invariant and expectation held", "1:one did not", "2:the command or scenario is wrong"
+        exitCodeList = {
+            "0:every invariant and expectation held",
+            "1:one did not",
+            "2:the command or scenario is wrong",
+            "4:standard output cannot be written"
         })
 public final class SimCommand implements Callable<Integer> {
     private static final Logger LOG = System.getLogger(SimCommand.class.getName());

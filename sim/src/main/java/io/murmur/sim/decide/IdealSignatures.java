@@ -3,6 +3,7 @@ package io.murmur.sim.decide;
 import io.murmur.hierarchical.agreement.Signed;
 import io.murmur.hierarchical.decision.Epoch;
 import io.murmur.hierarchical.decision.EpochVoter;
+import io.murmur.hierarchical.decision.OwnSignature;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -25,6 +26,22 @@ final class IdealSignatures {
     /** Returns the public key of a voter. Keys ascend with the numbers of their voters. */
     static Bytes key(int voter) {
         return Bytes.of(ByteBuffer.allocate(EpochVoter.KEY_BYTES).putInt(voter).array());
+    }
+
+    /** Returns the key pair of an agent. */
+    OwnSignature of(int agent) {
+        Bytes key = key(agent);
+        return new OwnSignature() {
+            @Override
+            public Bytes publicKey() {
+                return key;
+            }
+
+            @Override
+            public Bytes sign(Hash subject) {
+                return IdealSignatures.this.sign(key, subject);
+            }
+        };
     }
 
     Bytes sign(Signed message, Epoch epoch) {

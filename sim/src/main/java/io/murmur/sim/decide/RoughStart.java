@@ -1,5 +1,7 @@
 package io.murmur.sim.decide;
 
+import io.murmur.sim.chance.Mix;
+import io.murmur.sim.network.Cut;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,10 +20,40 @@ public record RoughStart(
     /** All of it is up to the seed, for 10 s. */
     public static final RoughStart USUAL = new RoughStart(null, null, null, 10 * Timeline.SECOND);
 
+    static final long FAST_NANOS = 5 * Timeline.MILLI;
+
+    private static final double CUT_OFF = 0.4;
+    private static final double LOSS_MOST = 0.2;
+    private static final long SLOWEST_NANOS = 400 * Timeline.MILLI;
+    private static final long CUT_NANOS = 4 * Timeline.SECOND;
+    private static final long CUT = 1;
+    private static final long ROUGHNESS = 2;
+
     /** Refuses what would never happen. */
     public RoughStart {
         if (cut != null && cut.toNanos() > timelyNanos) {
             throw new IllegalArgumentException("the network is cut when it should be timely");
         }
+    }
+
+    double loss(long seed) {
+        return loss == null ? roughness(seed) * LOSS_MOST : loss;
+    }
+
+    long slowestNanos(long seed) {
+        return slowestNanos == null ? FAST_NANOS + (long) (roughness(seed) * SLOWEST_NANOS) : Math.max(1, slowestNanos);
+    }
+
+    TimeSpan cut(long seed) {
+        long fromNanos = (long) (Mix.unit(Mix.of(seed, CUT)) * 2 * Timeline.SECOND);
+        return cut == null ? new TimeSpan(fromNanos, fromNanos + CUT_NANOS) : cut;
+    }
+
+    static Cut sides(long seed) {
+        return new Cut.Random(Mix.of(seed, CUT), CUT_OFF, false);
+    }
+
+    private static double roughness(long seed) {
+        return Mix.unit(Mix.of(seed, ROUGHNESS));
     }
 }

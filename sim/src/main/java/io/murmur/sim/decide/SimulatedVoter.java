@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A voter with its disk, its clock and its crashes. It follows the rules. What others hear of it is up to its {@link Voice}. */
 final class SimulatedVoter implements AgreementHost {
+    /** The longest time from a crash to the restart. */
+    static final long DOWN_NANOS = 2 * Timeline.SECOND;
+
     private static final long START_MILLIS = 1_800_000_000_000L;
     private static final long ASK_NANOS = 50 * Timeline.MILLI;
     private static final long START_WITHIN_NANOS = 100 * Timeline.MILLI;
-    private static final long DOWN_NANOS = 2 * Timeline.SECOND;
     private static final long CLOCK_MILLIS = 6_000;
     private static final int FULL_DISK = 50;
 

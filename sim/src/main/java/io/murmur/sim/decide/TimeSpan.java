@@ -16,6 +16,10 @@ public record TimeSpan(long fromNanos, long toNanos) {
         }
     }
 
+    boolean isEndless() {
+        return toNanos == Long.MAX_VALUE;
+    }
+
     boolean holds(long nanos) {
         return nanos >= fromNanos && nanos < toNanos;
     }

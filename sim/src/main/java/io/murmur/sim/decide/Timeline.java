@@ -29,6 +29,13 @@ final class Timeline {
         events.add(new Event(nowNanos + delayNanos, planned++, action));
     }
 
+    /** Makes an attempt now, and again after each interval until it returns true. */
+    void retry(long intervalNanos, BooleanSupplier attempt) {
+        if (!attempt.getAsBoolean()) {
+            after(intervalNanos, () -> retry(intervalNanos, attempt));
+        }
+    }
+
     /** Lets time pass until a condition holds, or until the end. */
     void run(BooleanSupplier isDone, long endNanos) {
         while (!isDone.getAsBoolean()) {

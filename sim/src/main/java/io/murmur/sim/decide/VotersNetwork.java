@@ -1,7 +1,5 @@
 package io.murmur.sim.decide;
 
-import io.murmur.sim.chance.Mix;
-import io.murmur.sim.network.Cut;
 import io.murmur.sim.network.Latency;
 import io.murmur.sim.network.NetworkConditions;
 import java.util.ArrayList;
@@ -13,14 +11,6 @@ import java.util.function.Consumer;
  * for a while. Then it is timely. What a liar sends always arrives soon: its lies work best so.
  */
 final class VotersNetwork {
-    private static final double CUT_OFF = 0.4;
-    private static final double LOSS_MOST = 0.2;
-    private static final long FAST_NANOS = 5 * Timeline.MILLI;
-    private static final long SLOWEST_NANOS = 400 * Timeline.MILLI;
-    private static final long CUT_NANOS = 4 * Timeline.SECOND;
-    private static final long CUT = 1;
-    private static final long ROUGHNESS = 2;
-
     private final Timeline time;
     private final NetworkConditions rough;
     private final NetworkConditions cut;
@@ -35,21 +25,14 @@ final class VotersNetwork {
         this.time = time;
         this.sent = new int[size];
         this.timelyNanos = start.timelyNanos();
-        double roughness = Mix.unit(Mix.of(seed, ROUGHNESS));
-        Long latencyNanos = start.slowestNanos();
-        long slowestNanos =
-                latencyNanos == null ? FAST_NANOS + (long) (roughness * SLOWEST_NANOS) : Math.max(1, latencyNanos);
-        Double loss = start.loss();
+        long slowestNanos = start.slowestNanos(seed);
         rough = NetworkConditions.calm(seed, new Latency.Uniform(Math.min(Timeline.MILLI, slowestNanos), slowestNanos))
-                .withLoss(loss == null ? roughness * LOSS_MOST : loss)
+                .withLoss(start.loss(seed))
                 .withDuplication(0.02);
-        fast = NetworkConditions.calm(seed, new Latency.Uniform(Timeline.MILLI, FAST_NANOS));
+        fast = NetworkConditions.calm(seed, new Latency.Uniform(Timeline.MILLI, RoughStart.FAST_NANOS));
         timely = fast.withLoss(0.02);
-        long luck = Mix.of(seed, CUT);
-        cut = rough.with(new Cut.Random(luck, CUT_OFF, false));
-        long cutNanos = (long) (Mix.unit(luck) * 2 * Timeline.SECOND);
-        TimeSpan given = start.cut();
-        cutOff = given == null ? new TimeSpan(cutNanos, cutNanos + CUT_NANOS) : given;
+        cut = rough.with(RoughStart.sides(seed));
+        cutOff = start.cut(seed);
     }
 
     /** Adds the next voter: one, the twins of a liar, or nobody for a liar that is always silent. */

@@ -1,8 +1,13 @@
 package io.murmur.sim.decide;
 
 import io.murmur.hierarchical.agreement.VoterSet;
+import io.murmur.hierarchical.decision.DecisionSettings;
+import io.murmur.hierarchical.decision.Epoch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * What one run simulates.
@@ -56,6 +61,47 @@ public record VotingPlan(
     /** Returns the same plan with honest voters that follow all rules. */
     public VotingPlan withoutBrokenRules() {
         return new VotingPlan(voters, groups, network, crashes, Set.of(), seed);
+    }
+
+    /** Returns whether whole agents can run this plan: it needs no liars, no broken rules and no more voters than agents allow. */
+    public boolean suitsWholeAgents() {
+        return groups.isEmpty() && breaks.isEmpty() && voters <= Epoch.VOTERS_MAX;
+    }
+
+    /** Returns the same network and crashes for whole agents, with one question that all accept. */
+    public DecisionsPlan forWholeAgents() {
+        List<DecisionsFault> faults = new ArrayList<>();
+        long timelyNanos = network.timelyNanos();
+        TimeSpan cut = network.cut(seed);
+        if (timelyNanos > 0) {
+            TimeSpan rough = new TimeSpan(0, timelyNanos);
+            faults.add(new DecisionsFault.Loss(rough, network.loss(seed), network.slowestNanos(seed)));
+        }
+        if (timelyNanos > cut.fromNanos()) {
+            List<Integer> side = IntStream.range(0, voters)
+                    .filter(RoughStart.sides(seed)::near)
+                    .boxed()
+                    .toList();
+            faults.add(new DecisionsFault.Partition(
+                    new TimeSpan(cut.fromNanos(), Math.min(timelyNanos, cut.toNanos())), side));
+        }
+        SplittableRandom random = new SplittableRandom(seed);
+        for (int voter = 0; voter < voters; voter++) {
+            if (random.nextDouble() < crashes) {
+                long fromNanos = random.nextLong(1, timelyNanos - SimulatedVoter.DOWN_NANOS);
+                TimeSpan down = new TimeSpan(fromNanos, fromNanos + random.nextLong(1, SimulatedVoter.DOWN_NANOS));
+                faults.add(new DecisionsFault.Crash(down, List.of(voter)));
+            }
+        }
+        return new DecisionsPlan(
+                voters,
+                0,
+                DecisionSettings.LOCAL,
+                null,
+                List.of(QuestionBatch.accepted(0, 0, 0)),
+                faults,
+                Set.of(),
+                seed);
     }
 
     /** Returns the number of liars. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sim.report.Distribution;
+import io.murmur.sim.report.ReplayLine;
 import io.murmur.telemetry.Build;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,7 +41,7 @@ public final class VotingReport {
     /** Prints the report. */
     public void print(PrintWriter out) {
         out.printf(
-                "%,d voters, %s. Signatures are ideal: a hash in place of Ed25519.%n",
+                "The agreement on one block: %,d voters, %s. Signatures are ideal: a hash in place of Ed25519.%n",
                 plan.voters(), plan.liars() == 0 ? "all honest" : "%,d lie (%s)".formatted(plan.liars(), lies(plan)));
         if (!plan.breaks().isEmpty()) {
             out.printf("broken       rules of honest voters: %s%n", String.join(", ", breaks(plan)));
@@ -96,15 +97,10 @@ public final class VotingReport {
 
     private String command(VotingPlan failed) {
         return scenario == null
-                ? "./murmur sim decide --agents %d --byzantine %d --lies %s --seed %d"
-                        .formatted(failed.voters(), failed.liars(), lies(failed), failed.seed())
-                : "./murmur sim decide --scenario %s --agents %d --seed %d"
-                        .formatted(quoted(scenario), failed.voters(), failed.seed());
-    }
-
-    /** Returns a word of a command line, in quotes if a shell would take it for something else. */
-    private static String quoted(String word) {
-        return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+                ? "%s decide --agents %d --byzantine %d --lies %s --seed %d"
+                        .formatted(ReplayLine.sim(), failed.voters(), failed.liars(), lies(failed), failed.seed())
+                : "%s decide --scenario %s --agents %d --seed %d"
+                        .formatted(ReplayLine.sim(), ReplayLine.quoted(scenario), failed.voters(), failed.seed());
     }
 
     private Distribution rounds() {
@@ -121,6 +117,7 @@ public final class VotingReport {
      */
     public void write(Path file) throws IOException {
         ObjectNode node = results.size() == 1 ? object(results.getFirst()) : all();
+        node.put("mode", "agreement");
         node.put("signatures", "ideal");
         node.put("version", Build.VERSION);
         MAPPER.writeValue(file.toFile(), node);

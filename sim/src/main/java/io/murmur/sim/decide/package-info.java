@@ -1,6 +1,9 @@
 /**
- * Voters that agree on one result in virtual time, some of them liars. They run the kernel's agreement. {@link
- * io.murmur.sim.decide.VotingRun} is the way in.
+ * Two simulations of voters, both in virtual time.
+ *
+ * <p>{@link io.murmur.sim.decide.DecisionsRun} runs whole agents with the product's {@code Decisions}: many questions, under the
+ * faults that operators meet. {@link io.murmur.sim.decide.VotingRun} runs only the agreement on one block, because its liars and
+ * broken rules need access to single votes.
  */
 @NullMarked
 package io.murmur.sim.decide;

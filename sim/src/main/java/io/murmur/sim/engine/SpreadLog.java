@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Counts the agents that have taken in each followed update. */
+/** Counts the agents that have taken in each followed update, and notes when the last one did. */
 public final class SpreadLog implements EventSink.Factory {
     private static final int PLACES_MIN = 16;
 
@@ -22,21 +22,24 @@ public final class SpreadLog implements EventSink.Factory {
     /** The counts of one shard. */
     private final class Part implements EventSink {
         private long[] counts = new long[1];
+        private long[] lastNanos = new long[1];
 
         @Override
         public void observe(int agent, long nowNanos, Event event) {
             if (event instanceof Event.EntryApplied applied) {
-                count(applied.entry());
+                count(applied.entry(), nowNanos);
             }
         }
 
-        private void count(Entry entry) {
+        private void count(Entry entry, long nowNanos) {
             int number = find(entry.version(), entry.owner());
             if (number >= 0) {
                 if (number >= counts.length) {
                     counts = Arrays.copyOf(counts, Math.max(number + 1, 2 * counts.length));
+                    lastNanos = Arrays.copyOf(lastNanos, counts.length);
                 }
                 counts[number]++;
+                lastNanos[number] = Math.max(lastNanos[number], nowNanos);
             }
         }
     }
@@ -73,6 +76,15 @@ public final class SpreadLog implements EventSink.Factory {
             sum += number < part.counts.length ? part.counts[number] : 0;
         }
         return sum;
+    }
+
+    /** Returns when an agent last took in the update with a number; 0 if none has. */
+    public long lastNanos(int number) {
+        long last = 0;
+        for (Part part : parts) {
+            last = Math.max(last, number < part.lastNanos.length ? part.lastNanos[number] : 0);
+        }
+        return last;
     }
 
     /** Notes that an agent is about to stop, so that it no longer counts for the updates that it holds. */

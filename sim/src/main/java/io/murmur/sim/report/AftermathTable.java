@@ -38,10 +38,12 @@ final class AftermathTable {
 
     /** Prints each fault with the time that the swarm took to get over it, and the writes that were lost. */
     void incidents(Result result) {
-        List<Incident> incidents = result.aftermath().incidents();
-        if (incidents.isEmpty()) {
+        List<Incident> all = result.aftermath().incidents();
+        if (all.isEmpty()) {
             return;
         }
+        List<Incident> incidents =
+                all.stream().filter(incident -> incident.agents() > 0).toList();
         out.println();
         double seconds = result.swarmSeconds() / Math.max(1, result.elapsedRounds());
         incidents.stream()
@@ -50,6 +52,9 @@ final class AftermathTable {
                 .forEach(incident -> print(incident, seconds));
         if (incidents.size() > LINES_MAX) {
             out.println("  and " + (incidents.size() - LINES_MAX) + " more");
+        }
+        if (incidents.size() < all.size()) {
+            out.println("  " + FaultWords.many(all.size() - incidents.size(), "fault") + " hit no agent");
         }
         out.printf(
                 Locale.ROOT,
@@ -68,13 +73,15 @@ final class AftermathTable {
     private void print(Incident incident, double seconds) {
         long rounds = incident.recoveredRounds();
         String recovered = rounds < 0
-                ? "not over it before the end"
+                ? rounds == Incident.NOT_MEASURED
+                        ? "not measured; add recoveredWithinRounds"
+                        : "not over it by roundsMax"
                 : String.format(
                         Locale.ROOT,
                         "over it after %d round%s, %.1f s",
                         rounds,
                         rounds == 1 ? "" : "s",
                         rounds * seconds);
-        out.printf("  %-20s %-48s %s%n", FaultWords.when(incident.fault()), FaultWords.what(incident), recovered);
+        out.printf("  %-20s %-54s %s%n", FaultWords.when(incident.fault()), FaultWords.what(incident), recovered);
     }
 }

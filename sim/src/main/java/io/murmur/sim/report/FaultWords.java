@@ -28,9 +28,9 @@ final class FaultWords {
             case Fault.Join _ -> many(hit, "agent") + " joined";
             case Fault.Leave _ -> many(hit, "agent") + where + " left";
             case Fault.Partition cut ->
-                Percent.of(cut.share()) + " of the agents" + where + " were "
+                Percent.of(cut.share()) + " of the agents" + where + " (" + hit + ") were "
                         + (cut.oneWay() ? "not heard by" : "cut off from") + " the others";
-            case Fault.CutOff _ -> "a zone was cut off";
+            case Fault.CutOff _ -> "a zone of " + many(hit, "agent") + " was cut off";
             case Fault.Loss loss -> Percent.of(loss.share()) + " of the datagrams" + where + " were lost";
             case Fault.Hostile _ -> many(hit, "hostile datagram") + " arrived";
             case Fault.Clock clock -> many(hit, "clock") + where + " went wrong, by up to " + clock.seconds() + " s";
@@ -41,7 +41,7 @@ final class FaultWords {
         };
     }
 
-    private static String many(int number, String thing) {
+    static String many(int number, String thing) {
         return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
     }
 }

@@ -60,7 +60,7 @@ public final class ForecastReport {
 
     /** Prints the report for a person. */
     public void print(PrintWriter out) {
-        out.printf("Agents with the settings of %s, simulated with %d seeds from %d on%n", source, runs, seed);
+        out.printf("Agents with the settings of %s, simulated with %s%n", source, ReplayLine.seeds(runs, seed));
         if (!leftOut.isEmpty()) {
             out.println("Left out, because they change nothing here: " + String.join(", ", leftOut));
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.run.Aftermath;
 import io.murmur.sim.run.Costs;
 import io.murmur.sim.run.Growth;
@@ -141,12 +142,7 @@ public final class JsonResults {
         rounds.put("p99", result.rounds().p99());
         rounds.put("p9999", result.rounds().p9999());
         rounds.put("p100", result.rounds().p100());
-        ObjectNode updates = node.putObject("updates");
-        updates.put("count", result.updates().count());
-        updates.put("held", result.updates().held());
-        updates.put("p50", known(result.updates().p50()));
-        updates.put("p99", known(result.updates().p99()));
-        updates.put("max", known(result.updates().max()));
+        putUpdates(result, node.putObject("updates"));
         node.put("elapsedRounds", result.elapsedRounds());
         node.put("datagramsPerAgent", result.datagramsPerAgent());
         node.put("payloadsPerAgent", result.payloadsPerAgent());
@@ -184,6 +180,17 @@ public final class JsonResults {
         ArrayNode violations = node.putArray("violations");
         result.violations().forEach(violation -> violations.add(violation.toString()));
         return node;
+    }
+
+    private static void putUpdates(Result result, ObjectNode updates) {
+        updates.put("count", result.updates().count());
+        updates.put("held", result.updates().held());
+        updates.put("p50", known(result.updates().p50()));
+        updates.put("p99", known(result.updates().p99()));
+        updates.put("max", known(result.updates().max()));
+        boolean isTimed =
+                result.timing() != TimingKind.LOCKSTEP && result.updates().held() > 0;
+        updates.put("maxMillis", isTimed ? (Double) (result.updates().maxNanos() / 1e6) : null);
     }
 
     private static void put(Incident incident, ObjectNode node) {

@@ -79,9 +79,18 @@ public final class ResultTable {
         row("rounds until 99 % hold it", rounds(result.rounds().p99()), "");
         row("rounds until 99.99 % hold it", rounds(result.rounds().p9999()), "");
         row("rounds until all hold it", rounds(result.rounds().p100()), theory(result));
+        if (hasTime(result)) {
+            String which = result.updates().count() > 1 ? "the slowest update" : "";
+            row("time until all hold it", millis((double) result.updates().maxNanos()), which);
+        }
         if (result.updates().count() > 1) {
             print(result.updates());
         }
+    }
+
+    /** In lock-step only rounds count. */
+    private static boolean hasTime(Result result) {
+        return result.timing() != TimingKind.LOCKSTEP && result.rounds().p100() >= 0;
     }
 
     private void heading(Result result, String seeds) {
@@ -145,7 +154,7 @@ public final class ResultTable {
     public void print(List<Result> results) {
         Result first = results.getFirst();
         Distribution rounds = Distribution.ofRounds(results);
-        heading(first, results.size() + " seeds from " + first.options().seed() + " on");
+        heading(first, ReplayLine.seeds(results.size(), first.options().seed()));
         if (results.stream().anyMatch(ResultTable::wrote) && (rounds == null || rounds.runs() < results.size())) {
             row("runs that reached all agents", whole(rounds == null ? 0 : rounds.runs()), "of " + results.size());
         }
@@ -153,6 +162,13 @@ public final class ResultTable {
             row("rounds until all hold it, mean", number(rounds.mean()), theory(first));
             row("rounds, 99th percentile", rounds(rounds.p99()), rounds.runs() < 100 ? "the worst of so few runs" : "");
             row("rounds, worst", rounds(rounds.max()), "");
+        }
+        List<Result> timed = results.stream().filter(ResultTable::hasTime).toList();
+        if (!timed.isEmpty()) {
+            row(
+                    "time until all hold it, mean",
+                    millis(mean(timed, run -> (double) run.updates().maxNanos())),
+                    "");
         }
         row("datagrams sent by an agent, mean", number(mean(results, Result::datagramsPerAgent)), "");
         row("entries received by an agent", number(mean(results, Result::payloadsPerAgent)), "");
@@ -170,7 +186,7 @@ public final class ResultTable {
                     .skip(VERDICTS)
                     .map(result -> Long.toString(result.options().seed()))
                     .collect(Collectors.joining(", "));
-            out.println("VIOLATED with " + (failed.size() - VERDICTS) + " more seeds: " + seeds);
+            out.println("VIOLATED with " + counted(failed.size() - VERDICTS, "more seed") + ": " + seeds);
         }
         out.flush();
     }
@@ -232,6 +248,10 @@ public final class ResultTable {
 
     private static String number(double value) {
         return String.format(Locale.ROOT, "%.2f", value);
+    }
+
+    private static String millis(double nanos) {
+        return String.format(Locale.ROOT, "%,.1f ms", nanos / 1e6);
     }
 
     private static String seconds(double value) {

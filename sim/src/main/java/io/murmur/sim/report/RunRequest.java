@@ -15,14 +15,9 @@ import org.jspecify.annotations.Nullable;
 public record RunRequest(Scenario scenario, @Nullable String text, Map<String, String> given, int runs) {
     /** Returns the command that repeats the run with a seed. */
     public String command(long seed) {
-        StringBuilder command = new StringBuilder("./murmur sim --seed " + seed);
+        StringBuilder command = new StringBuilder(ReplayLine.sim() + " --seed " + seed);
         given.forEach((option, value) ->
-                command.append(" --").append(option).append(' ').append(quoted(value)));
+                command.append(" --").append(option).append(' ').append(ReplayLine.quoted(value)));
         return command.toString();
-    }
-
-    /** Returns a word as a shell takes it. */
-    private static String quoted(String word) {
-        return word.matches("[\\w./:,+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -139,9 +139,8 @@ final class ExpectationChecks {
         return AllAgreeWhenCalm.disagreeing(view) == 0;
     }
 
-    /** Returns the faults that happened, and how the swarm got over them. */
-    List<Incident> incidents(FaultInjector injector) {
-        return recovery.incidents(injector);
+    Recovery recovery() {
+        return recovery;
     }
 
     /** Returns the expectations that did not hold. To be called when the run is over. */

@@ -150,7 +150,7 @@ final class FaultInjector {
             case Fault.FullDisk disk ->
                 begins ? ail(disk, number, targets.struck(disk, luck, disk.share(), disk.count())) : 0;
             case Fault.Lie lie -> begins ? ail(lie, number, targets.struck(lie, luck, lie.share(), lie.count())) : 0;
-            case Fault.Partition _, Fault.CutOff _, Fault.Loss _ -> 0;
+            case Fault.Partition _, Fault.CutOff _, Fault.Loss _ -> begins ? network.hit(number) : 0;
         };
         ailments.pass(fault, number, round);
     }

@@ -6,6 +6,8 @@ import io.murmur.sim.network.Cut;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.scenario.Fault;
 import io.murmur.sim.scenario.Scenario;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** Works out what a scenario's faults do to the network. */
 final class NetworkFaults {
@@ -37,6 +39,18 @@ final class NetworkFaults {
             }
         }
         return conditions;
+    }
+
+    /** Returns how many live agents a fault of the network hits: those that it cuts off, or those whose datagrams it loses. */
+    int hit(int number) {
+        Fault fault = scenario.faults().get(number);
+        NetworkConditions usual = scenario.network().conditions(swarm.plan().seed());
+        IntPredicate isHit = fault instanceof Fault.Loss
+                ? choice.area(fault)::contains
+                : worse(usual, fault, choice.luck(fault.from(), number)).cuts().getLast()::near;
+        return (int) IntStream.range(0, swarm.places())
+                .filter(index -> isHit.test(index) && UpdateTracker.live(swarm, index))
+                .count();
     }
 
     /** Adds a fault that is not everywhere alike. */

@@ -62,12 +62,23 @@ final class Recovery {
         return within == 0 || Arrays.stream(recovered).allMatch(rounds -> rounds >= 0);
     }
 
-    /** Returns what happened, with the number of agents that each fault hit. */
-    List<Incident> incidents(FaultInjector injector) {
+    /** Returns whether recovery is measured, and the swarm is not yet over every fault. */
+    boolean isPending() {
+        return measured && Arrays.stream(recovered).anyMatch(rounds -> rounds < 0);
+    }
+
+    /**
+     * Returns what happened, with the number of agents that each fault hit.
+     *
+     * @param isTimeUp whether the run has had all the rounds that it may
+     */
+    List<Incident> incidents(FaultInjector injector, boolean isTimeUp) {
+        long unseen = measured && isTimeUp ? Incident.NOT_RECOVERED : Incident.NOT_MEASURED;
         List<Incident> incidents = new ArrayList<>();
         for (int number = 0; number < recovered.length; number++) {
             if (faults.get(number).from() < swarm.rounds()) {
-                incidents.add(new Incident(faults.get(number), injector.hit(number), recovered[number]));
+                long rounds = recovered[number] < 0 ? unseen : recovered[number];
+                incidents.add(new Incident(faults.get(number), injector.hit(number), rounds));
             }
         }
         return incidents;

@@ -314,6 +314,8 @@ public final class Simulation {
         long hash = swarm.hash();
         List<Violation> missed = checks.violations();
         Costs costs = shares == null ? null : costs(shares);
+        List<Violation> found = violations(missed);
+        awaitRecovery();
         TracingResult tracing = witness.account(swarm.figures().operations());
         return new Result(
                 scenario.name(),
@@ -341,13 +343,25 @@ public final class Simulation {
                 scenario.expectations().groupsWithinRounds() > 0 ? growth : null,
                 tracing,
                 aftermath(),
-                violations(missed, tracing));
+                withDiscrepancies(found, tracing));
+    }
+
+    /** Goes on until the swarm is over each fault. These rounds are outside the run's figures, hash and checks. */
+    private void awaitRecovery() {
+        Recovery recovery = checks.recovery();
+        while (options.end() == Options.End.QUIET && recovery.isPending() && swarm.rounds() < scenario.roundsMax()) {
+            injector.strike();
+            swarm.settle();
+            swarm.advance();
+            recovery.look(injector);
+            chronicler.passed(swarm);
+        }
     }
 
     private Aftermath aftermath() {
         return new Aftermath(
                 scenario.summary(),
-                checks.incidents(injector),
+                checks.recovery().incidents(injector, swarm.rounds() >= scenario.roundsMax()),
                 tracker.written(),
                 tracker.gone(swarm),
                 swarm.lies(),
@@ -360,6 +374,7 @@ public final class Simulation {
             swarm.advance();
             check();
             checkers.glance(view);
+            checks.recovery().look(injector);
             chronicler.passed(swarm);
         }
         double perAgent = 1.0 / scenario.places();
@@ -373,13 +388,18 @@ public final class Simulation {
                 counted.payloadsMax());
     }
 
-    private List<Violation> violations(List<Violation> missed, TracingResult tracing) {
+    private List<Violation> violations(List<Violation> missed) {
         List<Violation> all = new ArrayList<>(checkers.violations());
         if (scenario.expectations().noLiveDeclaredDead()) {
             all.addAll(watchers.falseDeaths().violations());
         }
         all.addAll(missed);
         all.addAll(watchers.patterns().violations(swarm.rounds()));
+        return all;
+    }
+
+    private List<Violation> withDiscrepancies(List<Violation> others, TracingResult tracing) {
+        List<Violation> all = new ArrayList<>(others);
         tracing.discrepancies().forEach(found -> all.add(new Violation(TRACING_ADDS_UP, swarm.rounds(), found)));
         return List.copyOf(all);
     }

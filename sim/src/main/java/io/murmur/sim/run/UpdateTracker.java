@@ -35,14 +35,17 @@ final class UpdateTracker {
         private final Entry entry;
         private final int number;
         private final long writtenRound;
+        private final long writtenNanos;
         private final long[] reached = new long[SHARES.length];
         private long holders;
+        private long spreadNanos;
         private boolean lost;
 
-        Update(Entry entry, int number, long writtenRound) {
+        Update(Entry entry, int number, long writtenRound, long writtenNanos) {
             this.entry = entry;
             this.number = number;
             this.writtenRound = writtenRound;
+            this.writtenNanos = writtenNanos;
             Arrays.fill(reached, -1);
         }
 
@@ -107,8 +110,8 @@ final class UpdateTracker {
         return log;
     }
 
-    void wrote(Entry entry, long round) {
-        Update update = new Update(entry, counted ? log.follow(entry) : -1, round);
+    void wrote(Entry entry, long round, long nowNanos) {
+        Update update = new Update(entry, log.follow(entry), round, nowNanos);
         all.add(update);
         open.add(update);
     }
@@ -122,6 +125,7 @@ final class UpdateTracker {
         for (Update update : open) {
             holders = counted ? log.holders(update.number) : holders(camps, update.entry);
             update.holders = holders;
+            update.spreadNanos = Math.max(0, log.lastNanos(update.number) - update.writtenNanos);
             update.lost = holders == 0 && !isHeldAsleep(swarm, update.entry);
             chronicler.held(update.entry, holders, live);
             for (int i = 0; i < SHARES.length; i++) {
@@ -242,7 +246,12 @@ final class UpdateTracker {
                 updates.stream()
                         .mapToLong(Update::rounds)
                         .filter(rounds -> rounds >= 0)
-                        .toArray());
+                        .toArray(),
+                updates.stream()
+                        .filter(update -> update.rounds() >= 0)
+                        .mapToLong(update -> update.spreadNanos)
+                        .max()
+                        .orElse(-1));
     }
 
     /** Returns the rounds of the update that took longest. */

@@ -109,7 +109,7 @@ final class Writers {
                 if (ended != null) {
                     ended.wrote(entry, write.ends);
                 }
-                tracker.wrote(entry, swarm.rounds());
+                tracker.wrote(entry, swarm.rounds(), swarm.nowNanos());
                 newest.merge(entry.key(), entry, (before, now) -> now.supersedes(before) ? now : before);
                 return true;
             }

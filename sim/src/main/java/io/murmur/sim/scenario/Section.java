@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 
 /** The keys of one place in a scenario. They are taken one after the other, and a key that is left over is an error. */
 final class Section {
-    private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|s|m)");
+    private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|s|m|h)");
 
     private final Fields fields;
     private final Map<String, Place> known = new LinkedHashMap<>();
@@ -125,7 +125,7 @@ final class Section {
         };
     }
 
-    /** Takes a time such as {@code 400ms}, {@code 2s} or {@code 1m}, in nanoseconds. */
+    /** Takes a time such as {@code 400ms}, {@code 2s}, {@code 1m} or {@code 1h}, in nanoseconds. */
     long nanos(String key, long otherwise, Duration most) {
         if (!has(key)) {
             return otherwise;
@@ -137,7 +137,8 @@ final class Section {
             long unit = switch (time.group(2)) {
                 case "ms" -> 1_000_000;
                 case "s" -> 1_000_000_000;
-                default -> 60_000_000_000L;
+                case "m" -> 60_000_000_000L;
+                default -> 3_600_000_000_000L;
             };
             double nanos = Double.parseDouble(time.group(1)) * unit;
             if (nanos <= most.toNanos()) {

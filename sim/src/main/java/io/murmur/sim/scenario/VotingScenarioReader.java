@@ -39,9 +39,16 @@ public final class VotingScenarioReader {
      * @param agents how many there are; null for the scenario's number
      */
     public static VotingPlan read(String nameOrFile, @Nullable Integer agents) {
-        List<String> ready = Stream.concat(READY.stream(), BROKEN.stream()).toList();
-        ScenarioText found = ScenarioText.find("/scenarios/decide/", nameOrFile, ready);
+        ScenarioText found = find(nameOrFile);
         return parse(found.name(), found.text(), agents);
+    }
+
+    /** Finds a scenario of either kind for {@code murmur sim decide}. */
+    static ScenarioText find(String nameOrFile) {
+        List<String> ready = Stream.of(DecisionsScenarioReader.READY, READY, BROKEN)
+                .flatMap(List::stream)
+                .toList();
+        return ScenarioText.find("/scenarios/decide/", nameOrFile, ready);
     }
 
     /** Reads a text. */

@@ -12,10 +12,10 @@ import io.murmur.hierarchical.decision.EpochTrail;
 import io.murmur.hierarchical.decision.QuorumLevel;
 import io.murmur.hierarchical.decision.Standing;
 import io.murmur.hierarchical.decision.WeightRule;
+import io.murmur.protocol.manual.Page;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.security.VoteSignatures;
-import io.murmur.protocol.manual.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -64,7 +64,8 @@ class CertificatePageTest {
                 new Standing(3, 2_000, 1_000, 700, -1, 0),
                 new Standing(4, 1_000, 1_000, 1_000, -1, 0));
         Epoch epoch = signed.epoch(null, WeightRule.BALANCED, QuorumLevel.TWO_THIRDS, standings);
-        DecisionRecord record = signed.record(epoch, List.of(), new int[] {1, 1, 0, 1, 2}, voter -> voter != 0 && voter != 2);
+        DecisionRecord record =
+                signed.record(epoch, List.of(), new int[] {1, 1, 0, 1, 2}, voter -> voter != 0 && voter != 2);
         assertTrue(example.contains(indented(SwarmFile.CERTIFICATE.text(record))));
         assertTrue(example.contains(indented(SwarmFile.AUTHORITY.text(signed.authority()))));
     }
@@ -95,14 +96,18 @@ class CertificatePageTest {
             Epoch first = epoch(signed, null, size, random);
             Epoch last = random.nextBoolean() ? first : epoch(signed, first, size, random);
             List<EpochTrail.Link> links = last.equals(first) ? List.of() : List.of(signed.link(first, last));
-            int[] answers = IntStream.range(0, size).map(_ -> Math.max(1, random.nextInt(-8, 4))).toArray();
+            int[] answers = IntStream.range(0, size)
+                    .map(_ -> Math.max(1, random.nextInt(-8, 4)))
+                    .toArray();
             byte[] record = signed.record(first, links, answers, voter -> voter == 0 || random.nextInt(5) > 0)
                     .encode()
                     .toArray();
 
             String verdict = stranger.check(record, signed.authority().toArray());
             assertEquals(murmurSays(record, signed.authority().toArray()), verdict, "seed " + seed);
-            String weights = last.voters().stream().map(voter -> String.valueOf(voter.weight())).collect(Collectors.joining(", "));
+            String weights = last.voters().stream()
+                    .map(voter -> String.valueOf(voter.weight()))
+                    .collect(Collectors.joining(", "));
             assertEquals(weights, stranger.values.get("weights"), "seed " + seed);
             assertEquals(String.valueOf(last.voterSet().quorum()), stranger.values.get("quorum"), "seed " + seed);
             accepted += verdict == null ? 0 : 1;
@@ -122,6 +127,6 @@ class CertificatePageTest {
                         voter > 0 && random.nextInt(8) == 0 ? Standing.NEVER : 0))
                 .toList();
         WeightRule rule = random.nextInt(4) == 0 ? WeightRule.STAKE : WeightRule.BALANCED;
-        return signed.epoch(before, rule, QuorumLevel.values()[random.nextInt(3)], standings);
+        return signed.epoch(before, rule, List.of(QuorumLevel.values()).get(random.nextInt(3)), standings);
     }
 }

@@ -84,7 +84,8 @@ final class SignedRecords {
         Bytes question = new Question(QUESTION, Question.YES_OR_NO, MILLIS + 600_000).encode();
         QuestionResult result = QuestionResult.of(Question.id(key, question, hasher), answers, epoch.voterSet(), false);
         Hash previous = Hash.of(6, 6, 6, 6);
-        Block block = Block.of(epoch.number(), 7, previous, MILLIS, List.of(result), VoterReport.NONE, Hash.ZERO, hasher);
+        Block block =
+                Block.of(epoch.number(), 7, previous, MILLIS, List.of(result), VoterReport.NONE, Hash.ZERO, hasher);
         return new DecisionRecord(trail, Bytes.of(key), question, signed(block, epoch, signs));
     }
 

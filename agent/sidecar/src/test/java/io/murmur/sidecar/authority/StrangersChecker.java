@@ -35,7 +35,8 @@ final class StrangersChecker {
 
     private record Voter(String key, int principal, long stake, long honesty, long presence, boolean isActive) {}
 
-    private record Epoch(long number, String previous, String hash, List<Voter> voters, List<Long> weights, long quorum) {}
+    private record Epoch(
+            long number, String previous, String hash, List<Voter> voters, List<Long> weights, long quorum) {}
 
     private record Result(int outcome, int choice, List<Integer> answers) {}
 
@@ -84,7 +85,9 @@ final class StrangersChecker {
         Block block = signedBlock(bytes(in, u32(in)), current);
         require(!in.hasRemaining());
         ByteBuffer both = ByteBuffer.allocate(2 + key.length + question.length);
-        String id = hash("question", both.putShort((short) key.length).put(key).put(question).array());
+        String id = hash(
+                "question",
+                both.putShort((short) key.length).put(key).put(question).array());
         Result result = block.results.get(note("question id", id));
         if (result == null) {
             throw new Invalid();
@@ -102,7 +105,9 @@ final class StrangersChecker {
         require(choices.size() >= 2 && choices.size() <= 15 && !in.hasRemaining());
         require(result.choice <= choices.size() && result.answers.stream().allMatch(each -> each <= choices.size()));
         return text + ": "
-                + (result.outcome == 1 ? choices.get(result.choice - 1) : result.outcome == 2 ? "no quorum" : "cancelled");
+                + (result.outcome == 1
+                        ? choices.get(result.choice - 1)
+                        : result.outcome == 2 ? "no quorum" : "cancelled");
     }
 
     private Epoch epoch(byte[] bytes) {
@@ -160,7 +165,9 @@ final class StrangersChecker {
                 .reduce(BigInteger.ZERO, BigInteger::gcd)
                 .longValue();
         require(divisor > 0);
-        return voters.stream().map(voter -> shares.getOrDefault(voter, 0L) / divisor).toList();
+        return voters.stream()
+                .map(voter -> shares.getOrDefault(voter, 0L) / divisor)
+                .toList();
     }
 
     private static long part(long whole, Voter voter, List<Voter> active, ToLongFunction<Voter> value) {
@@ -232,7 +239,10 @@ final class StrangersChecker {
     private static Result result(ByteBuffer in, Epoch epoch) {
         int outcome = u8(in);
         int choice = u8(in);
-        List<Integer> answers = HEX.formatHex(sized(in)).chars().mapToObj(HexFormat::fromHexDigit).toList();
+        List<Integer> answers = HEX.formatHex(sized(in))
+                .chars()
+                .mapToObj(HexFormat::fromHexDigit)
+                .toList();
         int voters = epoch.voters.size();
         require(answers.size() == (voters + 1) / 2 * 2 && (voters % 2 == 0 || answers.getLast() == 0));
         long[] sums = new long[16];

@@ -1,0 +1,113 @@
+package io.murmur.sim.decide;
+
+import io.murmur.sim.decide.DecisionsFault.Clock;
+import io.murmur.sim.decide.DecisionsFault.Crash;
+import io.murmur.sim.decide.DecisionsFault.Fork;
+import io.murmur.sim.decide.DecisionsFault.Loss;
+import io.murmur.sim.decide.DecisionsFault.Partition;
+import io.murmur.sim.decide.DecisionsFault.Replace;
+import io.murmur.sim.decide.DecisionsFault.Restore;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Schedules the faults of a plan. */
+final class DecisionsFaultInjector {
+    private final DecisionsSwarm swarm;
+    private final SimulatedAuthority authority;
+    private final Timeline time;
+    private final DecisionsNetwork network;
+    private int forksApart;
+
+    DecisionsFaultInjector(DecisionsSwarm swarm, SimulatedAuthority authority) {
+        this.swarm = swarm;
+        this.authority = authority;
+        this.time = swarm.time();
+        this.network = swarm.network();
+    }
+
+    /** Schedules a fault whose times count from now. */
+    void schedule(DecisionsFault fault) {
+        switch (fault) {
+            case Crash(TimeSpan span, List<Integer> agents) ->
+                during(span, () -> each(agents, DecidingAgent::crash), () -> each(agents, DecidingAgent::endCrash));
+            case Restore(TimeSpan span, List<Integer> agents, long copyNanos) -> {
+                Consumer<DecidingAgent> restore = backUp(agents, copyNanos);
+                during(span, () -> each(agents, restore), () -> each(agents, DecidingAgent::endCrash));
+            }
+            case Partition(TimeSpan span, List<Integer> agents) ->
+                during(span, () -> network.cutOff(agents), () -> network.reconnect(agents));
+            case Loss loss -> during(loss.span(), () -> network.begin(loss), () -> network.end(loss));
+            case Clock(TimeSpan span, List<Integer> agents, long aheadNanos) ->
+                during(
+                        span,
+                        () -> each(agents, agent -> agent.shiftClock(aheadNanos)),
+                        () -> each(agents, agent -> agent.shiftClock(-aheadNanos)));
+            case Replace(long atNanos, List<Integer> agents) -> time.after(atNanos, () -> authority.name(agents));
+            case Fork fork -> schedule(fork);
+        }
+    }
+
+    /** Returns whether former voters have yet to rejoin the others. */
+    boolean hasForkApart() {
+        return forksApart > 0;
+    }
+
+    /**
+     * The fork waits until the new voters have begun: before that, its agents would be a quorum of present voters that lie. It
+     * rejoins once all running agents know the new voters.
+     */
+    private void schedule(Fork fork) {
+        Consumer<DecidingAgent> restore = backUp(fork.agents(), fork.copyNanos());
+        long rejoinNanos = time.nowNanos() + fork.span().toNanos();
+        forksApart++;
+        Runnable rejoin = () -> when(() -> swarm.checked().allMatch(authority::isCurrent), () -> {
+            network.reconnect(fork.agents());
+            forksApart--;
+        });
+        Runnable split = () -> {
+            network.cutOff(fork.agents());
+            each(fork.agents(), restore.andThen(DecidingAgent::fork).andThen(DecidingAgent::endCrash));
+            time.after(Math.max(0, rejoinNanos - time.nowNanos()), rejoin);
+        };
+        time.after(fork.span().fromNanos(), () -> when(() -> isReplaced(fork.agents()), split));
+    }
+
+    private boolean isReplaced(List<Integer> former) {
+        return swarm.checked().anyMatch(agent -> !former.contains(agent.index()) && authority.isCurrent(agent));
+    }
+
+    private void when(BooleanSupplier condition, Runnable action) {
+        time.retry(Timeline.SECOND, () -> {
+            boolean holds = condition.getAsBoolean();
+            if (holds) {
+                action.run();
+            }
+            return holds;
+        });
+    }
+
+    /** Schedules a backup. Returns what kills an agent and restores its disk from that backup. */
+    private Consumer<DecidingAgent> backUp(List<Integer> agents, long copyNanos) {
+        Map<Integer, SimulatedDisk> copies = new HashMap<>();
+        time.after(copyNanos, () -> each(agents, agent -> copies.put(agent.index(), agent.backUp())));
+        return agent -> {
+            agent.crash();
+            agent.restore(Objects.requireNonNull(copies.get(agent.index()), "the copy is taken first"));
+        };
+    }
+
+    private void during(TimeSpan span, Runnable begin, Runnable end) {
+        time.after(span.fromNanos(), begin);
+        if (!span.isEndless()) {
+            time.after(span.toNanos(), end);
+        }
+    }
+
+    private void each(List<Integer> agents, Consumer<DecidingAgent> action) {
+        agents.forEach(index -> action.accept(swarm.agents().get(index)));
+    }
+}

@@ -1,0 +1,98 @@
+package io.murmur.sim.decide;
+
+import io.murmur.hierarchical.decision.DecisionSettings;
+import io.murmur.hierarchical.decision.Epoch;
+import io.murmur.hierarchical.group.HierarchySettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one {@link DecisionsRun} simulates. Times count from the moment at which all agents know the first voters.
+ *
+ * @param voters the first voters, which have the indexes from 0 on
+ * @param observers agents without a vote, which have the indexes after the voters'
+ * @param tree the settings of the tree of groups; null for a flat swarm
+ * @param troubles from which each seed draws further questions and faults
+ */
+public record DecisionsPlan(
+        int voters,
+        int observers,
+        DecisionSettings settings,
+        @Nullable HierarchySettings tree,
+        List<QuestionBatch> questions,
+        List<DecisionsFault> faults,
+        Set<TroubleKind> troubles,
+        long seed) {
+    /** The number of voters unless a scenario or an option names another one. */
+    public static final int VOTERS_DEFAULT = 4;
+
+    /** For plans with troubles. Agents forget blocks and results within seconds, which real ones do after hundreds of blocks. */
+    public static final DecisionSettings SHORT_MEMORY = DecisionSettings.LOCAL.withRetention(8, 56);
+
+    /** Refuses what cannot be simulated. */
+    public DecisionsPlan {
+        questions = List.copyOf(questions);
+        faults = List.copyOf(faults);
+        troubles = Set.copyOf(troubles);
+        if (voters < 1 || voters > Epoch.VOTERS_MAX) {
+            throw new IllegalArgumentException(voters + " voters are not within 1 to " + Epoch.VOTERS_MAX);
+        }
+        if (!troubles.isEmpty() && observers < observersForTroubles(voters)) {
+            throw new IllegalArgumentException(
+                    "troubles among " + voters + " voters need " + observersForTroubles(voters) + " observers");
+        }
+    }
+
+    /** Returns a plan that leaves all questions and faults to the seed. */
+    public static DecisionsPlan of(int voters, Set<TroubleKind> troubles) {
+        return new DecisionsPlan(
+                voters, observersForTroubles(voters), SHORT_MEMORY, null, List.of(), List.of(), troubles, 1);
+    }
+
+    /** Returns enough observers to replace a quorum of the voters, and one that never votes. */
+    public static int observersForTroubles(int voters) {
+        return quorum(voters) + 1;
+    }
+
+    static int quorum(int voters) {
+        return 2 * voters / 3 + 1;
+    }
+
+    /** Returns the name of an agent in scenarios and reports: v0, v1, ... for the first voters, and o0, o1, ... for observers. */
+    public static String name(int index, int voters) {
+        return index < voters ? "v" + index : "o" + (index - voters);
+    }
+
+    /** Returns the same plan with another seed. */
+    public DecisionsPlan withSeed(long other) {
+        return new DecisionsPlan(voters, observers, settings, tree, questions, faults, troubles, other);
+    }
+
+    /** Returns the number of all agents. */
+    int agents() {
+        return voters + observers;
+    }
+
+    /** Returns the plan with drawn questions and faults in place of its troubles. */
+    DecisionsPlan with(List<QuestionBatch> drawnQuestions, List<DecisionsFault> drawnFaults) {
+        List<QuestionBatch> allQuestions = new ArrayList<>(questions);
+        allQuestions.addAll(drawnQuestions);
+        List<DecisionsFault> allFaults =
+                Stream.concat(faults.stream(), drawnFaults.stream()).toList();
+        return new DecisionsPlan(voters, observers, settings, tree, allQuestions, allFaults, Set.of(), seed);
+    }
+
+    /** Returns when the last fault ends and the last question is due. */
+    long calmNanos() {
+        LongStream ends = faults.stream()
+                .map(DecisionsFault::span)
+                .mapToLong(span -> span.isEndless() ? span.fromNanos() : span.toNanos());
+        return LongStream.concat(ends, questions.stream().mapToLong(QuestionBatch::dueNanos))
+                .max()
+                .orElse(0);
+    }
+}

@@ -1,0 +1,63 @@
+package io.murmur.sim.decide;
+
+import io.murmur.hierarchical.decision.Epoch;
+import io.murmur.hierarchical.decision.Founding;
+import io.murmur.hierarchical.decision.Nominee;
+import io.murmur.hierarchical.decision.WeightRule;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The authority and its operator: it names voters, and runs {@code murmur found} until they have begun. */
+final class SimulatedAuthority {
+    private final DecisionsSwarm swarm;
+    private final Hash seed;
+    private @Nullable Epoch last;
+
+    SimulatedAuthority(DecisionsSwarm swarm, long seed) {
+        this.swarm = swarm;
+        this.seed = Hash.of(seed, 0, 0, 0);
+    }
+
+    /** Names the first voters, or the next ones. */
+    void name(List<Integer> voters) {
+        List<Nominee> nominees = voters.stream()
+                .map(voter -> new Nominee(IdealSignatures.key(voter), 1, "principal " + voter))
+                .toList();
+        Epoch before = last;
+        Epoch next = Epoch.named(
+                before, swarm.nowNanos() / Timeline.MILLI, seed, WeightRule.BALANCED, nominees, swarm.hasher());
+        last = next;
+        Bytes signature = swarm.signatures().of(DecisionsSwarm.AUTHORITY).sign(Founding.subject(next, swarm.hasher()));
+        Founding founding = new Founding(next, signature);
+        swarm.time().retry(Timeline.SECOND, () -> {
+            boolean hasBegun = swarm.checked().anyMatch(agent -> naming(agent) >= next.naming());
+            if (!hasBegun) {
+                swarm.checked()
+                        .filter(agent -> Objects.equals(agent.decisions().view().named(), before))
+                        .findFirst()
+                        .ifPresent(agent -> publish(agent, founding));
+            }
+            return hasBegun;
+        });
+    }
+
+    private void publish(DecidingAgent through, Founding founding) {
+        byte[] key = through.decisions().epochKey(founding.epoch());
+        through.input(
+                agent -> agent.put(swarm.nowNanos(), key, founding.encode().toArray(), Scope.SWARM));
+    }
+
+    /** Returns whether an agent is in an epoch of the voters that were named last. */
+    boolean isCurrent(DecidingAgent agent) {
+        return last != null && naming(agent) == last.naming();
+    }
+
+    private static int naming(DecidingAgent agent) {
+        Founding founding = agent.decisions().view().founding();
+        return founding == null ? -1 : founding.epoch().naming();
+    }
+}

@@ -1,0 +1,78 @@
+package io.murmur.sim.decide;
+
+import io.murmur.hierarchical.decision.DecisionStore;
+import io.murmur.protocol.agent.Agent;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.Bytes;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The data folder of a simulated agent. Every write is durable at once. */
+final class SimulatedDisk implements DecisionStore {
+    private final Map<String, Bytes> decisions = new TreeMap<>();
+    private State state;
+    private long lastVersion = Version.NEVER;
+    private long nextIncarnation;
+    private long knownBlocks;
+
+    SimulatedDisk(State state) {
+        this.state = state;
+    }
+
+    /** Saves what the agent holds outside its decisions. */
+    void save(Agent agent) {
+        Member self = agent.roster().find(agent.id());
+        state = agent.state();
+        lastVersion = agent.lastVersion();
+        nextIncarnation = self == null ? nextIncarnation : Member.following(self.incarnation());
+    }
+
+    SimulatedDisk copy() {
+        SimulatedDisk copy = new SimulatedDisk(state);
+        copy.decisions.putAll(decisions);
+        copy.lastVersion = lastVersion;
+        copy.nextIncarnation = nextIncarnation;
+        copy.knownBlocks = knownBlocks;
+        return copy;
+    }
+
+    /** Notes for the checkers that the agent knows the block of a height. */
+    void learnt(long height) {
+        knownBlocks = Math.max(knownBlocks, height + 1);
+    }
+
+    long knownBlocks() {
+        return knownBlocks;
+    }
+
+    State state() {
+        return state;
+    }
+
+    long lastVersion() {
+        return lastVersion;
+    }
+
+    long nextIncarnation() {
+        return nextIncarnation;
+    }
+
+    @Override
+    public Map<String, Bytes> kept() {
+        return new TreeMap<>(decisions);
+    }
+
+    @Override
+    public boolean keep(Map<String, Bytes> changes) {
+        changes.forEach((name, bytes) -> {
+            if (bytes.length() == 0) {
+                decisions.remove(name);
+            } else {
+                decisions.put(name, bytes);
+            }
+        });
+        return true;
+    }
+}

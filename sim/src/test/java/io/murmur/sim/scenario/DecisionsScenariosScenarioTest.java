@@ -1,0 +1,88 @@
+package io.murmur.sim.scenario;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sim.decide.DecisionsPlan;
+import io.murmur.sim.decide.DecisionsResult;
+import io.murmur.sim.decide.DecisionsRun;
+import io.murmur.sim.decide.TroubleKind;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Whole agents under the troubles that operators meet: each question gets exactly one result. */
+class DecisionsScenariosScenarioTest {
+    static List<String> ready() {
+        return DecisionsScenarioReader.READY;
+    }
+
+    private static List<DecisionsResult> assertAllPass(String name, int seeds) {
+        DecisionsPlan plan = Objects.requireNonNull(DecisionsScenarioReader.read(name, null));
+        List<DecisionsResult> results = LongStream.rangeClosed(1, seeds)
+                .parallel()
+                .mapToObj(seed -> DecisionsRun.of(plan.withSeed(seed)))
+                .toList();
+        List<String> failures = results.stream()
+                .filter(result -> !result.isPassed())
+                .map(result -> "--seed " + result.plan().seed() + ": " + result.why())
+                .toList();
+        assertEquals(List.of(), failures, "replay: ./murmur sim decide --scenario " + name + " --seed ...");
+        return results;
+    }
+
+    private static DecisionsResult run(String scenario) {
+        return DecisionsRun.of(Objects.requireNonNull(DecisionsScenarioReader.parse("mine.yaml", scenario, null)));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("ready")
+    void everyQuestionGetsOneResult(String name) {
+        DecisionsResult result = assertAllPass(name, 1).getFirst();
+        assertTrue(result.results() > 1, result::why);
+    }
+
+    @Test
+    void everyQuestionGetsOneResultUnderMixedTroubles() {
+        List<DecisionsResult> results = assertAllPass("mixed-troubles", 22);
+        assertEquals(
+                EnumSet.allOf(TroubleKind.class),
+                results.stream().flatMap(result -> result.troubles().stream()).collect(Collectors.toSet()));
+    }
+
+    /** No protocol survives this, so it shows that the checker sees a second result. */
+    @Test
+    void aSecondResultIsFoundIfAllAgentsLoseTheFirst() {
+        DecisionsResult result = run("""
+                questions: [{answerAfter: 2s, until: 5s}]
+                faults: [{kind: restore, agents: all, copy: 1s, from: 4s, to: 6s}]
+                """);
+        assertTrue(result.why().contains("has two results: DECIDED 1 in block 0"), result::why);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            faults: [{kind: crash, agents: v4}]                              | one of all, voters, observers, v0
+            faults: [{kind: crash}]                                          | expected agents
+            faults: [{kind: partition, agents: v0}]                          | expected to
+            faults: [{kind: restore, agents: v0, copy: 2s, from: 1s, to: 3s}] | no later than from
+            faults: [{kind: fork, agents: v0, from: 1s, to: 3s}]             | needs an earlier replace
+            {troubles: all, observers: 1}                                    | need 4 observers
+            {troubles: all, blocksKept: 2}                                   | at least 5 blocks
+            {questions: [{}], liars: []}                                     | liars: expected one of
+            """)
+    void aMistakeInAScenarioIsRefused(String scenario, String message) {
+        String said = String.valueOf(
+                assertThrows(ScenarioException.class, () -> run(scenario)).getMessage());
+        assertTrue(said.startsWith("mine.yaml:") && said.contains(message), said);
+    }
+}
