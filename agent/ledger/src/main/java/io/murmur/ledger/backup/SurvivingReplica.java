@@ -3,6 +3,7 @@ package io.murmur.ledger.backup;
 import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.format.FramedFiles;
 import io.murmur.ledger.raft.LogSegmentFile;
+import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.state.LogBatch;
 import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.ShardState;
@@ -90,7 +91,10 @@ final class SurvivingReplica {
                 return;
             }
         }
-        if (damage.isEmpty() && Files.exists(folder.resolve("damaged"))) {
+        long acknowledged = RaftHost.acknowledgedIndex(folder);
+        if (index < acknowledged && acknowledged != Long.MAX_VALUE) {
+            damage += (damage.isEmpty() ? "" : "; ") + "it had acknowledged entries up to " + acknowledged;
+        } else if (damage.isEmpty() && Files.exists(folder.resolve("damaged"))) {
             damage = "its agent has cut a damaged log, so acknowledged writes may be missing";
         }
     }

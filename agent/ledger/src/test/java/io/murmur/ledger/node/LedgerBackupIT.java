@@ -35,6 +35,7 @@ import io.murmur.protocol.wire.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -238,6 +239,45 @@ class LedgerBackupIT {
             }
             assertTrue(token(fresh.at("a"), "lock") > lostToken + 1000);
         }
+    }
+
+    @Test
+    void aRecoveryTakesTheNewestCopyAndNamesALogThatEndsTooEarly() throws IOException {
+        try (LedgerCluster old = cluster("old", 1, "a", "b", "c")) {
+            old.at("a").transact(List.of(new LedgerStep.Add("n", 1))).join();
+            old.await("all have it", () -> old.inspect("a").isEmpty());
+            old.stop("c");
+            old.at("a").transact(List.of(new LedgerStep.Add("n", 1))).join();
+            assertThrows(
+                    LedgerException.class,
+                    () -> Backup.take(old.admin("a")).restore(old.admin("a"), 1, true),
+                    "a member is down");
+            assertEquals(text("2"), old.at("a").get("n").join().value());
+        }
+        for (Path file : contents(folder.resolve("old/a")).keySet()) {
+            if (file.toFile().getName().startsWith("log_inprogress")) {
+                try (RandomAccessFile segment = new RandomAccessFile(file.toFile(), "rw")) {
+                    segment.setLength(Files.readString(file, ISO_8859_1)
+                                    .replaceFirst("\0+$", "")
+                                    .length()
+                            / 2);
+                }
+            }
+        }
+
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (StoppedMember damaged = new StoppedMember(folder.resolve("old/a"));
+                StoppedMember whole = new StoppedMember(folder.resolve("old/b"));
+                StoppedMember behind = new StoppedMember(folder.resolve("old/c"))) {
+            LedgerRecovery.ShardReport report = new LedgerRecovery(
+                            List.of(behind.survivor(), damaged.survivor(), whole.survivor()), List.of())
+                    .write(file)
+                    .getFirst();
+
+            assertEquals(folder.resolve("old/b").toString(), report.source());
+            assertTrue(report.warnings().toString().contains("it had acknowledged entries up to"), report::toString);
+        }
+        assertEquals(2, Backup.read(file.toByteArray()).sum("n"));
     }
 
     @Test
