@@ -68,10 +68,16 @@ final class Keys {
     /** Returns the file with the key for trials, and creates it if need be. */
     static Path forTrials() throws IOException {
         // the JDK takes user.home from the account, whatever HOME says
-        String home = System.getenv().getOrDefault("HOME", "");
-        Path file = Path.of(home.isEmpty() ? System.getProperty("user.home") : home, ".murmur", "dev.key");
+        Path file = forTrials(System.getenv().getOrDefault("HOME", ""), System.getProperty("user.home"));
         make(file);
         return file;
+    }
+
+    /** Earlier releases use the account's key whatever HOME says, so an existing one is not replaced by a new one. */
+    static Path forTrials(String home, String account) {
+        Path ofAccount = Path.of(account, ".murmur", "dev.key");
+        Path ofHome = home.isEmpty() ? ofAccount : Path.of(home, ".murmur", "dev.key");
+        return !Files.exists(ofHome) && Files.exists(ofAccount) ? ofAccount : ofHome;
     }
 
     private static List<String> lines(Path file) throws IOException {

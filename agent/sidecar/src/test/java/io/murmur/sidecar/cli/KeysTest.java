@@ -80,4 +80,20 @@ class KeysTest {
         }
         return distinct;
     }
+
+    @Test
+    void theKeyForTrialsIsInHomeUnlessOnlyTheAccountHasOne() throws IOException {
+        String home = directory.resolve("home").toString();
+        String account = directory.resolve("account").toString();
+        Path ofHome = Path.of(home, ".murmur", "dev.key");
+        Path ofAccount = Path.of(account, ".murmur", "dev.key");
+        assertEquals(ofHome, Keys.forTrials(home, account));
+        assertEquals(ofAccount, Keys.forTrials("", account));
+
+        Keys.make(ofAccount);
+        assertEquals(ofAccount, Keys.forTrials(home, account));
+
+        Keys.make(ofHome);
+        assertEquals(ofHome, Keys.forTrials(home, account));
+    }
 }
