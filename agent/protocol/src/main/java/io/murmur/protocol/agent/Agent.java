@@ -82,7 +82,7 @@ public final class Agent {
         this.extension = extension.of(local);
         this.membership = new Membership(local, settings.membership(), this.extension);
         this.gossip = new Gossip(local, settings.gossip(), membership, this.extension);
-        this.writes = new Writes(local, settings, identity.signer(), gossip, home);
+        this.writes = new Writes(local, settings, identity.signer(), gossip, this.extension, home);
         this.handler = new DatagramHandler(local, membership, gossip, this.extension);
     }
 
@@ -184,7 +184,9 @@ public final class Agent {
      */
     public void clock(long nowNanos, long sleptNanos, long wallAheadNanos) {
         local.now(nowNanos);
-        writes.clock(sleptNanos, wallAheadNanos);
+        if (writes.clock(sleptNanos, wallAheadNanos)) {
+            settle();
+        }
     }
 
     /** Takes a timer that this agent asked for. */
@@ -196,7 +198,10 @@ public final class Agent {
         }
         long turn = Timer.turn(token);
         switch (Timer.kind(token)) {
-            case Timer.ROUND -> gossip.round(turn);
+            case Timer.ROUND -> {
+                writes.adoptAbandoned();
+                gossip.round(turn);
+            }
             case Timer.PROBE -> membership.prober().interval(turn);
             case Timer.PROBE_TIMEOUT -> membership.timeout(turn);
             case Timer.SUSPICION -> membership.suspicion(turn);

@@ -25,6 +25,7 @@ final class Restamping {
     private final Signer signer;
     private final long aheadMillis;
     private final long nowMillis;
+    private final List<Entry> dropped = new ArrayList<>();
 
     /**
      * @param aheadMillis how far ahead the clock was when it gave these versions, or 0 if that is not known, as after a
@@ -53,36 +54,49 @@ final class Restamping {
             return state;
         }
         List<Hash> keys = ahead.stream().map(Entry::key).toList();
-        ahead.removeIf(entry -> entry.owner() != local.id() && lives(entry.owner()));
         ahead.sort(Comparator.comparingLong(Entry::version));
         List<Entry> again = new ArrayList<>();
         long last = state.watermark();
         for (Entry entry : ahead) {
-            long written = Math.clamp(Version.millis(entry.version()) - aheadMillis, 0, nowMillis);
-            Entry own = again(entry, Math.max(last + 1, Version.of(written, 0)));
-            if (own.isByOwnerOfKey()) { // else nobody would take it from this agent
+            Entry own = copy(entry, Math.max(last + 1, corrected(entry)));
+            if (!own.isByOwnerOfKey() || (entry.owner() != local.id() && lives(local, entry.owner()))) {
+                dropped.add(entry);
+            } else {
                 last = own.version();
-                again.add(own);
+                again.add(signer.sealed(own));
             }
         }
         return state.without(keys).apply(again);
     }
 
-    private boolean lives(long owner) {
+    /** Returns the entries that {@link #of} left out. */
+    List<Entry> dropped() {
+        return dropped;
+    }
+
+    /** Returns an entry in this agent's name, with a correct version and without a seal. */
+    Entry copy(Entry entry) {
+        return copy(entry, corrected(entry));
+    }
+
+    private long corrected(Entry entry) {
+        return Version.of(Math.clamp(Version.millis(entry.version()) - aheadMillis, 0, nowMillis), 0);
+    }
+
+    static boolean lives(AgentContext local, long owner) {
         Member member = local.roster().find(owner);
         return member != null && member.status().live();
     }
 
-    private Entry again(Entry entry, long version) {
+    private Entry copy(Entry entry, long version) {
         Hasher hasher = local.tools().hasher();
         Origin origin = new Origin(version, local.id(), entry.scope());
-        Entry unsealed = switch (entry.kind()) {
+        return switch (entry.kind()) {
             case INLINE -> Entry.put(origin, entry.keyBytes(), entry.value(), hasher);
             case REFERENCE ->
                 Entry.reference(origin, entry.keyBytes(), entry.reference(), entry.referenceBytes(), hasher);
             case TOMBSTONE -> Entry.tombstone(origin, entry.keyBytes(), hasher);
         };
-        return signer.sealed(unsealed);
     }
 
     /** Returns the last version in a state. */

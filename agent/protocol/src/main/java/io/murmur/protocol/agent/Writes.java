@@ -7,6 +7,7 @@ import io.murmur.protocol.gossip.Gossip;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.ClockComparison;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.Signer;
@@ -33,17 +34,21 @@ final class Writes {
     private final Settings settings;
     private final Signer signer;
     private final Gossip gossip;
+    private final Extension extension;
     private State home;
     /** How far the wall clock was set back since the versions were last found to be right. */
     private long setBackNanos;
     /** Null until the application writes several entries together, or one that ends. */
     private @Nullable JointWrites joint;
+    /** Null until a correction of versions drops an entry that this agent could write. */
+    private @Nullable AwaitedCorrections awaited;
 
-    Writes(AgentContext local, Settings settings, Signer signer, Gossip gossip, State home) {
+    Writes(AgentContext local, Settings settings, Signer signer, Gossip gossip, Extension extension, State home) {
         this.local = local;
         this.settings = settings;
         this.signer = signer;
         this.gossip = gossip;
+        this.extension = extension;
         this.home = home;
     }
 
@@ -84,6 +89,11 @@ final class Writes {
         boolean tooLong = draft.content() instanceof EntryDraft.Value(Bytes value)
                 && value.length() > settings.limits().valueBytesMax();
         return tooLong ? Refusal.VALUE_SIZE : objection(draft.key().length(), draft.scope());
+    }
+
+    /** Returns whether an entry could be written now, if there is room. */
+    boolean mayWrite(Entry entry) {
+        return objection(entry.keyBytes().length, entry.scope()) == null;
     }
 
     private @Nullable Refusal objection(int keyLength, Scope scope) {
@@ -186,8 +196,8 @@ final class Writes {
         local.observe(new Event.EntryWritten(entry, context));
     }
 
-    /** Takes the news that the machine slept, or that its wall clock was set. */
-    void clock(long sleptNanos, long wallAheadNanos) {
+    /** Takes the news that the machine slept, or that its wall clock was set. Returns whether versions were corrected. */
+    boolean clock(long sleptNanos, long wallAheadNanos) {
         if (sleptNanos > 0) {
             local.observe(new Event.ClockChanged(Event.ClockChange.SLEPT, sleptNanos));
             gossip.slept(sleptNanos);
@@ -197,24 +207,26 @@ final class Writes {
             setBackNanos = Math.max(0, setBackNanos - setNanos);
             local.observe(new Event.ClockChanged(Event.ClockChange.SET, setNanos));
             local.comparison().set(wallAheadNanos);
-            mend();
+            return mend();
         }
+        return false;
     }
 
     /**
      * Corrects the versions that a clock gave while it was ahead. It does so once other agents have told the time, and
-     * only if the last version is further ahead than clocks may differ.
+     * only if the last version is further ahead than clocks may differ. Returns whether it did.
      */
-    void mend() {
+    boolean mend() {
         ClockComparison compared = local.knownComparison();
         if (compared == null
                 || !compared.sure()
                 || local.clock().believes(local.clock().last(), local.wallNanos())) {
-            return;
+            return false;
         }
         long aheadNanos = Math.max(setBackNanos, compared.offNanos());
         Restamping restamping = new Restamping(local, signer, aheadNanos / 1_000_000);
         Map<Hash, Lifetime> ending = ends().size() == 0 ? new LinkedHashMap<>() : joint().ahead();
+        KeyEnds ends = ends();
         local.state(restamping.of(local.state()));
         home = restamping.of(home);
         local.clock().reset(Math.max(Restamping.last(local.state()), Restamping.last(home)));
@@ -222,7 +234,27 @@ final class Writes {
         if (!ending.isEmpty()) {
             joint().note(ending);
         }
+        restamping.dropped().forEach(entry -> dropped(entry, restamping.copy(entry), ends));
         gossip.hasten();
+        return true;
+    }
+
+    private void dropped(Entry entry, Entry copy, KeyEnds ends) {
+        if (!copy.isByOwnerOfKey()) {
+            extension.dropped(entry);
+        } else if (ends.endMillis(entry) == 0 && !ends.isAsOwner(entry)) { // else the copy would never expire
+            if (awaited == null) {
+                awaited = new AwaitedCorrections(local, signer);
+            }
+            awaited.add(entry.owner(), copy);
+        }
+    }
+
+    /** Writes the dropped entries of members that failed or left before they corrected them. */
+    void adoptAbandoned() {
+        if (awaited != null) {
+            awaited.adoptAbandoned(this);
+        }
     }
 
     Outcome refused(Refusal reason) {

@@ -43,6 +43,12 @@ public interface Extension {
     /** Takes an entry that is new in the state, whether it was written here or received. */
     default void learnt(Entry entry) {}
 
+    /**
+     * Takes another agent's entry that was removed from the state because its version came from a clock that was ahead.
+     * Only its owner can write it again, and the owner may never return.
+     */
+    default void dropped(Entry entry) {}
+
     /** Takes a datagram of an agent of another group, before anything else is done with it. */
     default void receivedFromOtherGroup(DatagramReader datagram, Reply reply) {}
 

@@ -14,6 +14,7 @@ import io.murmur.protocol.testing.Swarm;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +82,37 @@ class ClocksTest {
     }
 
     @Test
+    void entriesOfAnOwnerThatCrashedUnnoticedSurviveWhenAllClocksAreSetBack() {
+        int owner = joinAndSetAllClocksAhead();
+        swarm.put(owner, "kept", "yes");
+        swarm.put(owner, "color", "green");
+        swarm.run(2 * SECOND);
+        swarm.crash(owner);
+        setAllClocks(owner, 0);
+        swarm.run(4 * SECOND);
+        swarm.put(0, "color", "blue");
+        swarm.run(LONG);
+        for (int i = 0; i < owner; i++) {
+            assertEquals("yes", value(i, "kept"), "at agent " + i);
+            assertEquals("blue", value(i, "color"), "at agent " + i);
+        }
+    }
+
+    @Test
+    void aLiveOwnerKeepsItsEntriesWhenAllClocksAreSetBack() {
+        int owner = joinAndSetAllClocksAhead();
+        swarm.put(owner, "kept", "yes");
+        swarm.run(2 * SECOND);
+        setAllClocks(swarm.size(), 0);
+        swarm.run(LONG);
+        assertEverywhere("kept", "yes");
+        swarm.crash(owner);
+        swarm.run(LONG);
+        Entry entry = swarm.agent(0).state().get(Scope.SWARM, Swarm.bytes("kept"), new Hasher());
+        assertEquals(swarm.agent(owner).id(), Objects.requireNonNull(entry).owner());
+    }
+
+    @Test
     void oneMemberWithAWrongClockConvincesNobody() {
         swarm.tellTime();
         int wrong = join(-3_600 * SECOND);
@@ -123,6 +155,23 @@ class ClocksTest {
         swarm.put(0, "key", "after");
         swarm.run(SECOND);
         assertEverywhere("key", "after");
+    }
+
+    /** Returns the last of four agents. */
+    private int joinAndSetAllClocksAhead() {
+        swarm.tellTime();
+        join(0);
+        int last = join(0);
+        swarm.run(5 * SECOND);
+        setAllClocks(swarm.size(), 600 * SECOND);
+        swarm.run(10 * SECOND);
+        return last;
+    }
+
+    private void setAllClocks(int agents, long aheadNanos) {
+        for (int i = 0; i < agents; i++) {
+            swarm.clock(i, aheadNanos);
+        }
     }
 
     private int join(long aheadNanos) {
