@@ -31,6 +31,11 @@ public final class FlatSwarm implements Extension, Decider {
     }
 
     @Override
+    public void dropped(Entry entry) {
+        decisions.dropped(entry);
+    }
+
+    @Override
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
         decisions.receive(body, datagram.sender(), reply);
     }

@@ -292,6 +292,13 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     @Override
+    public void dropped(Entry entry) {
+        if (decisions != null) {
+            decisions.dropped(entry);
+        }
+    }
+
+    @Override
     public void settle() {
         if (decisions != null) {
             decisions.settle();

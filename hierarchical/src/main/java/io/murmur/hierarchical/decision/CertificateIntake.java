@@ -31,7 +31,7 @@ final class CertificateIntake {
                 Certificate.read(Bytes.of(entry.value()), local.tools().hasher());
         String name = DecisionNames.of(entry);
         if (certificate == null || !name.equals(DecisionNames.certificate(certificate.block()))) {
-            course.lost(name);
+            course.republisher().deleted(name);
             return;
         }
         Block block = certificate.block();

@@ -318,10 +318,13 @@ final class Chain {
     }
 
     private boolean isAnchored(QuestionOrigin origin) {
+        if (origin.height() == 0) {
+            return origin.anchor() == first.hash().prefix();
+        }
         Block before = block(origin.height() - 1);
-        return origin.height() == 0
-                ? origin.anchor() == first.hash().prefix()
-                : before != null && origin.anchor() == before.hash().prefix();
+        return before == null
+                ? closed.hasAnchor(origin.height() - 1, origin.anchor())
+                : origin.anchor() == before.hash().prefix();
     }
 
     /** Returns the questions that the certificates are about, as far as they are known. */

@@ -26,12 +26,16 @@ final class ClosedQuestions {
     /** Release a3b3cb8 stores the time of the first block after the missed ones under this name, and no horizon. */
     private static final String GAP = "gap";
 
+    private static final long NO_ANCHOR = 0;
+    private static final int POSITION_BYTES = 2 * Long.BYTES;
+
     private final int sizeMax;
     private final Map<Hash, Long> heights = new HashMap<>();
     private final TreeMap<Long, OfBlock> blocks = new TreeMap<>();
     private ChainPosition horizon = ChainPosition.START;
 
-    private record OfBlock(long millis, List<Hash> questions) {}
+    /** @param anchor the first 8 bytes of the block's hash; {@link #NO_ANCHOR} if they were not stored */
+    private record OfBlock(long millis, long anchor, List<Hash> questions) {}
 
     ClosedQuestions(int sizeMax) {
         this.sizeMax = sizeMax;
@@ -50,12 +54,19 @@ final class ClosedQuestions {
         return heights.getOrDefault(question, 0L);
     }
 
+    /** Returns whether the hash of the block of a height is known to begin with these 8 bytes. */
+    boolean hasAnchor(long height, long anchor) {
+        OfBlock block = blocks.get(height);
+        return block != null && anchor != NO_ANCHOR && block.anchor() == anchor;
+    }
+
     /** Records the results of a block, and forgets the oldest ones if there are too many. */
     void add(Block block, Map<String, Bytes> changes) {
         ChainPosition at = new ChainPosition(block.height(), block.millis());
+        long anchor = block.hash().prefix();
         for (QuestionResult result : block.results()) {
-            if (add(result.question(), at)) {
-                changes.put(CLOSED + result.question().hex(), encode(at));
+            if (add(result.question(), at, anchor)) {
+                changes.put(CLOSED + result.question().hex(), encode(at, anchor));
             }
         }
         if (block.height() >= horizon.height() && block.millis() < horizon.millis()) {
@@ -69,11 +80,11 @@ final class ClosedQuestions {
         }
     }
 
-    private boolean add(Hash question, ChainPosition at) {
+    private boolean add(Hash question, ChainPosition at, long anchor) {
         if (heights.putIfAbsent(question, at.height()) != null) {
             return false;
         }
-        blocks.computeIfAbsent(at.height(), _ -> new OfBlock(at.millis(), new ArrayList<>()))
+        blocks.computeIfAbsent(at.height(), _ -> new OfBlock(at.millis(), anchor, new ArrayList<>()))
                 .questions()
                 .add(question);
         return true;
@@ -117,12 +128,16 @@ final class ClosedQuestions {
         kept.forEach((name, bytes) -> {
             if (name.startsWith(CLOSED)) {
                 Hash question = Hash.parse(name.substring(CLOSED.length()));
-                ChainPosition at = decode(bytes);
+                boolean hasAnchor = bytes.length() == POSITION_BYTES + Long.BYTES;
+                ChainPosition at = decode(hasAnchor ? bytes.part(0, POSITION_BYTES) : bytes);
                 if (at == null) {
                     at = known.getOrDefault(question, earlier);
                     changes.put(name, encode(at));
                 }
-                add(question, at);
+                add(
+                        question,
+                        at,
+                        hasAnchor ? new RecordReader(bytes.part(POSITION_BYTES, Long.BYTES)).u64() : NO_ANCHOR);
             }
         });
         ChainPosition before = decode(kept.getOrDefault(HORIZON, Bytes.NONE));
@@ -156,6 +171,10 @@ final class ClosedQuestions {
 
     private static Bytes encode(ChainPosition position) {
         return new RecordWriter().u64(position.height()).u64(position.millis()).toBytes();
+    }
+
+    private static Bytes encode(ChainPosition position, long anchor) {
+        return new RecordWriter().bytes(encode(position)).u64(anchor).toBytes();
     }
 
     private static @Nullable ChainPosition decode(Bytes bytes) {

@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** An agent's way from block to block, and from one epoch to the next. In some epochs it is a voter. */
 final class Course {
 
-    /** The last blocks whose certificates a restarted voter publishes if nobody has. */
-    private static final int REPUBLISHED_MAX = 32;
-
     private final AgentContext local;
     private final DecisionSettings settings;
     private final OwnSignature own;
@@ -29,6 +26,7 @@ final class Course {
     private final OwnBallots answers;
     private final OldEntries old;
     private final Notices notices;
+    private final Republisher republisher;
     private @Nullable Chain chain;
     private @Nullable Successors successors;
     private @Nullable Voting voting;
@@ -60,7 +58,8 @@ final class Course {
         this.accusations = new Accusations(signatures, hasher());
         this.answers = new OwnBallots(store);
         this.old = new OldEntries(local);
-        this.notices = new Notices(local, VoterDirectory.identity(own.publicKey(), hasher()), epochs);
+        this.notices = new Notices(local, VoterDirectory.identity(own.publicKey(), hasher()));
+        this.republisher = new Republisher(own.publicKey(), notices, epochs, accusations);
     }
 
     private Hasher hasher() {
@@ -91,6 +90,10 @@ final class Course {
         return notices;
     }
 
+    Republisher republisher() {
+        return republisher;
+    }
+
     OldEntries old() {
         return old;
     }
@@ -119,7 +122,7 @@ final class Course {
             before.begin(current.epoch());
             store.keepSoon(before.recall(kept));
             begin(current);
-            tellAgain(before);
+            republisher.restarted(before);
             if (!before.successor().isZero()) {
                 succeed(epochs.get(before.successor())); // it stopped between two epochs
             } else if (voting != null) {
@@ -133,29 +136,6 @@ final class Course {
         chain = opened;
         successors = new Successors(opened, epochs, accusations, passports, hasher());
         return opened;
-    }
-
-    /** Tells the last blocks and their epoch, unless others do: all that knew them may have stopped before they were told. */
-    private void tellAgain(Chain before) {
-        long from = Math.max(before.recent(), before.height() - REPUBLISHED_MAX);
-        for (Certificate certificate : before.certificates().tailMap(from).values()) {
-            Founding of = epochs.of(certificate.block().epoch());
-            int voter = of == null ? -1 : of.epoch().voter(own.publicKey());
-            if (voter >= 0) {
-                notices.certificate(certificate, 1 + voter);
-            }
-        }
-        Founding current = epochs.current();
-        if (voting != null && current != null) {
-            notices.epoch(current, 1 + voting.self());
-        }
-    }
-
-    /** Takes the news that an entry of an agent tells nothing of use. */
-    void lost(String name) {
-        if (voting != null) {
-            notices.lost(name, 1 + voting.self());
-        }
     }
 
     /** Enters an epoch: the first one, or the one that the last block names. */

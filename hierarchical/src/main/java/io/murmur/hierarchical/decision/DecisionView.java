@@ -66,7 +66,7 @@ public record DecisionView(
 
     static DecisionView of(Epochs epochs, Chain chain, Questions questions, Accusations accusations, int self) {
         List<Poll> open = new ArrayList<>();
-        for (OpenQuestion question : questions.all()) {
+        for (OpenQuestion question : questions.shown()) {
             open.add(poll(question, chain.voters(), self));
         }
         return new DecisionView(

@@ -10,6 +10,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ public final class Decisions {
     private final Questions questions;
     private final Passports passports;
     private final Course course;
+    private final DroppedQuestions droppedQuestions;
     private final QuestionIntake questionIntake;
     private final CertificateIntake certificateIntake;
 
@@ -55,7 +57,8 @@ public final class Decisions {
         this.passports = new Passports(authority, signatures, hasher());
         this.course = new Course(local, settings, own, signatures, this.store, questions, passports, this::lookAgain);
         OpenLists lists = new OpenLists(local, settings, own.publicKey(), course.epochs());
-        this.questionIntake = new QuestionIntake(local, course, questions, lists);
+        this.droppedQuestions = new DroppedQuestions(local, this.store);
+        this.questionIntake = new QuestionIntake(local, course, questions, lists, droppedQuestions);
         this.certificateIntake = new CertificateIntake(local, settings, signatures, course);
     }
 
@@ -67,7 +70,9 @@ public final class Decisions {
 
     /** Goes on where the agent was before a restart. */
     public void start() {
-        course.recall(store.open(authority, signatures, hasher()));
+        Map<String, Bytes> kept = store.open(authority, signatures, hasher());
+        droppedQuestions.recall(kept);
+        course.recall(kept);
         lookAgain();
     }
 
@@ -85,6 +90,10 @@ public final class Decisions {
             while (isStale) {
                 isStale = false;
                 local.state().forEach(Scope.SWARM, this::learnt);
+                Chain chain = course.chain();
+                if (chain != null) {
+                    questionIntake.reopenDropped(chain);
+                }
             }
         } finally {
             isLooking = false;
@@ -157,15 +166,36 @@ public final class Decisions {
             learntEvidence(entry);
         } else if (name.equals(DecisionNames.VOTER) && voting != null) {
             voting.isAt(entry.owner(), Bytes.of(entry.value()));
-        } else if (passports.learnt(name, entry)) {
+        } else {
+            learntPassportOrRevocation(name, entry);
+        }
+    }
+
+    private void learntPassportOrRevocation(String name, Entry entry) {
+        if (passports.learnt(name, entry)) {
             course.changed();
+        }
+        if (passports.knownRevocation(entry) != null) {
+            course.notices().learnt(name);
+        }
+    }
+
+    /** Takes another agent's entry that clock repair removed from the state. */
+    public void dropped(Entry entry) {
+        Chain chain = course.chain();
+        if (chain != null
+                && entry.scope() == Scope.SWARM
+                && OwnedKey.isOwned(entry.keyBytes())
+                && !entry.isTombstone()) {
+            questionIntake.dropped(entry);
+            course.republisher().dropped(DecisionNames.of(entry), passports.knownRevocation(entry), chain);
         }
     }
 
     private void learntEpoch(Entry entry) {
         Founding found = Founding.read(Bytes.of(entry.value()), hasher());
         if (found == null) {
-            course.lost(DecisionNames.of(entry));
+            course.republisher().deleted(DecisionNames.of(entry));
             return;
         }
         Epoch epoch = found.epoch();

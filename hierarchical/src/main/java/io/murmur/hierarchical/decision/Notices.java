@@ -22,16 +22,14 @@ final class Notices {
 
     private final AgentContext local;
     private final Hash identity;
-    private final Epochs epochs;
     private final Map<String, Waiting> waiting = new TreeMap<>();
     private boolean isTicking;
 
     private record Waiting(Bytes value, long dueNanos) {}
 
-    Notices(AgentContext local, Hash identity, Epochs epochs) {
+    Notices(AgentContext local, Hash identity) {
         this.local = local;
         this.identity = identity;
-        this.epochs = epochs;
     }
 
     /**
@@ -51,6 +49,11 @@ final class Notices {
     /** Takes evidence that is to be told. */
     void evidence(Evidence evidence, int turn) {
         plan(DecisionNames.evidence(evidence), evidence.encode(), turn);
+    }
+
+    /** Schedules the publication of a revocation. */
+    void revocation(String name, Revocation revocation, int turn) {
+        plan(name, revocation.encode(), turn);
     }
 
     private void plan(String name, Bytes value, int turn) {
@@ -73,22 +76,6 @@ final class Notices {
                         DecisionNames.key(identity, name),
                         local.tools().hasher());
         return told != null && !told.isTombstone() && Bytes.of(told.value()).equals(value);
-    }
-
-    /**
-     * Takes the news that an entry of this name is deleted or worthless. Agents that join later need every epoch, and the
-     * certificate that names it, so these are told again.
-     */
-    void lost(String name, int turn) {
-        for (BegunEpoch begun : epochs.begun().values()) {
-            Certificate namedBy = begun.namedBy();
-            if (name.equals(DecisionNames.epoch(begun.founding().epoch()))) {
-                epoch(begun.founding(), turn);
-            } else if (namedBy != null
-                    && name.equals(DecisionNames.CERTIFICATE + namedBy.block().height())) {
-                certificate(namedBy, turn);
-            }
-        }
     }
 
     /** Returns what this agent is to tell under this name, unless another one does; {@link Bytes#NONE} for nothing. */

@@ -39,6 +39,7 @@ final class OpenLists {
     // the last tally, since lists change far less often than they are consulted
     private List<Published> tallied = List.of();
     private Set<Hash> confirmed = new HashSet<>();
+    private final Set<Hash> confirmedForAll = new HashSet<>();
 
     /** @param writer the voter's public key */
     private record Published(OpenList list, Epoch epoch, Bytes writer) {}
@@ -75,11 +76,18 @@ final class OpenLists {
         List<Published> usable = usable(chain, position.height() - 1).toList();
         if (!usable.equals(tallied)) {
             tallied = usable;
-            confirmed = new HashSet<>();
-            usable.stream().filter(this::isOwn).forEach(own -> confirmed.addAll(own.list.questions()));
+            confirmedForAll.clear();
             usable.stream().map(Published::epoch).distinct().forEach(this::tally);
+            confirmed = new HashSet<>(confirmedForAll);
+            usable.stream().filter(this::isOwn).forEach(own -> confirmed.addAll(own.list.questions()));
         }
         return confirmed;
+    }
+
+    /** Returns whether the lists convince every agent that a question is open, and not only the voter that wrote one of them. */
+    boolean isConfirmedForAll(Chain chain, Hash question) {
+        return confirmed(chain, chain.position(chain.recent())).contains(question)
+                && confirmedForAll.contains(question);
     }
 
     /** Returns the lists about blocks of this chain, from a height on. */
@@ -111,7 +119,7 @@ final class OpenLists {
         VoterSet voters = epoch.voterSet();
         listedBy.forEach((id, by) -> {
             if (voters.hasHonest(by.stream().mapToLong(voters::weight).sum())) {
-                confirmed.add(id);
+                confirmedForAll.add(id);
             }
         });
     }

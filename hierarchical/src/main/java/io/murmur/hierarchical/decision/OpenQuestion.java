@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A question that has no result yet, and the ballots for it. */
 final class OpenQuestion {
+    /** Leaves the voters time to publish their lists, and to decide. */
+    private static final int CHECKS_LATE_MAX = 4;
+
     private final AskedQuestion asked;
     private final QuestionOrigin origin;
     private final Map<Integer, Ballot> ballots = new TreeMap<>();
@@ -28,6 +31,7 @@ final class OpenQuestion {
     private boolean isCancelled;
     private boolean isOrphan;
     private int checksWithoutEntry;
+    private int checksLate;
     private long undecidedBefore = -1;
 
     OpenQuestion(AskedQuestion asked, QuestionOrigin origin) {
@@ -83,6 +87,18 @@ final class OpenQuestion {
     int countCheck(boolean isEntryGone) {
         checksWithoutEntry = isEntryGone ? checksWithoutEntry + 1 : 0;
         return checksWithoutEntry;
+    }
+
+    /** Counts a periodic check of whether it came too late for a result. Returns whether {@link #isAbandoned} changed. */
+    boolean countLateCheck(boolean isLate) {
+        boolean was = isAbandoned();
+        checksLate = isLate ? Math.min(checksLate + 1, CHECKS_LATE_MAX) : 0;
+        return was != isAbandoned();
+    }
+
+    /** Returns whether no result is to be expected. It is not shown then, but a voter still agrees to a result. */
+    boolean isAbandoned() {
+        return checksLate == CHECKS_LATE_MAX;
     }
 
     boolean isCancelled() {

@@ -141,6 +141,13 @@ public final class Passports {
         return passports.get(publicKey);
     }
 
+    /** Returns the revocation in an entry if it is the one that counts for its agent; else null. */
+    @Nullable
+    Revocation knownRevocation(Entry entry) {
+        Revocation read = revocation(entry);
+        return read != null && read.equals(revocations.get(read.key())) ? read : null;
+    }
+
     /** Returns whether the authority has revoked the passport of an agent, and has not given it a later one. */
     public boolean isRevoked(Bytes publicKey) {
         Revocation revocation = revocations.get(publicKey);

@@ -36,6 +36,7 @@ final class QuestionIntake {
     private final Course course;
     private final Questions questions;
     private final OpenLists lists;
+    private final DroppedQuestions dropped;
     private final Map<Bytes, Deferred> deferred = new LinkedHashMap<>();
 
     private long reviewedVersion = -1;
@@ -47,11 +48,12 @@ final class QuestionIntake {
 
     private record Deferred(Hash id, QuestionOrigin origin, long author, long endMillis) {}
 
-    QuestionIntake(AgentContext local, Course course, Questions questions, OpenLists lists) {
+    QuestionIntake(AgentContext local, Course course, Questions questions, OpenLists lists, DroppedQuestions dropped) {
         this.local = local;
         this.course = course;
         this.questions = questions;
         this.lists = lists;
+        this.dropped = dropped;
     }
 
     /** Returns whether this agent may ask one more question. */
@@ -87,6 +89,27 @@ final class QuestionIntake {
     }
 
     void learntQuestion(Entry entry, Chain chain) {
+        dropped.remove(Bytes.of(entry.keyBytes()));
+        readQuestion(entry, chain);
+    }
+
+    /** Keeps an entry that clock repair removed from the state, if its question is open. */
+    void dropped(Entry entry) {
+        if (isOpen(Bytes.of(entry.keyBytes()))) {
+            dropped.add(entry);
+        }
+    }
+
+    /** Opens the questions of dropped entries again, after a restart or a rollback. */
+    void reopenDropped(Chain chain) {
+        dropped.entries().forEach(entry -> readQuestion(entry, chain));
+    }
+
+    private boolean isOpen(Bytes key) {
+        return questions.at(key) != null;
+    }
+
+    private void readQuestion(Entry entry, Chain chain) {
         Bytes key = Bytes.of(entry.keyBytes());
         QuestionEntry read = QuestionEntry.read(entry, local.tools().hasher());
         OpenQuestion before = questions.at(key);
@@ -161,6 +184,7 @@ final class QuestionIntake {
             }
         }
         reviewDeferred(chain);
+        dropped.retain(this::isOpen);
         if (publishedCheckpoint != lists.checkpoint(chain)) {
             publish(chain);
         }
@@ -209,6 +233,9 @@ final class QuestionIntake {
     void fire(Chain chain) {
         isTicking = false;
         for (OpenQuestion question : questions.held()) {
+            if (question.countLateCheck(isLate(question, chain))) {
+                course.changed();
+            }
             Entry entry = entry(question.asked().key());
             if (question.countCheck(question.isOrphan() || entry == null) >= CHECKS_WITHOUT_ENTRY_MAX) {
                 questions.remove(question);
@@ -219,5 +246,12 @@ final class QuestionIntake {
             }
         }
         publish(chain);
+    }
+
+    /** Returns whether a question is due, but voters that lack old blocks have no proof that it is still open. */
+    private boolean isLate(OpenQuestion question, Chain chain) {
+        return (question.isCancelled() || question.endMillis() <= local.nowMillis())
+                && !chain.isAfter(question.origin(), chain.position(chain.recent()))
+                && !lists.isConfirmedForAll(chain, question.id());
     }
 }

@@ -102,6 +102,11 @@ final class Questions {
                 .toList();
     }
 
+    /** Returns the open questions for which a result is to be expected. */
+    List<OpenQuestion> shown() {
+        return all().stream().filter(question -> !question.isAbandoned()).toList();
+    }
+
     /** Returns every question that is held here. */
     List<OpenQuestion> held() {
         return List.copyOf(open.values());

@@ -416,8 +416,13 @@ final class DecidingSwarm {
 
     /** Starts one more agent. */
     void join() {
+        join(0);
+    }
+
+    /** Starts one more agent, which joins through a running one. */
+    void join(int seed) {
         Member member = member(swarm.size());
-        swarm.join(member, member.address(), 0);
+        swarm.join(member, member.address(), seed);
     }
 
     /** Returns the number of an agent among the voters. */

@@ -1,6 +1,7 @@
 package io.murmur.hierarchical.decision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,6 +78,18 @@ class DecisionFormatTest {
         assertEquals(new ChainPosition(1, 256), open(kept).horizon());
         assertEquals(bytes("0000000000000001 0000000000000100"), kept.get("horizon"));
         assertEquals(new ChainPosition(1, 256), open(kept).horizon());
+    }
+
+    @Test
+    void aClosedQuestionKeepsTheAnchorOfABlockThatIsGone() throws IOException {
+        Map<String, Bytes> kept = released();
+        kept.remove("certificate/0");
+        kept.put("closed/" + DECIDED.hex(), bytes("0000000000000000 0000000000000100 f0000000000000ab"));
+
+        Chain chain = open(kept);
+
+        assertTrue(chain.isAfter(new QuestionOrigin(0, 1, 0xF000_0000_0000_00ABL), ChainPosition.START));
+        assertFalse(chain.isAfter(new QuestionOrigin(0, 1, 0xAB), ChainPosition.START));
     }
 
     @Test

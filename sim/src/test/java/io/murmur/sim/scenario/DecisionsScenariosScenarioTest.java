@@ -15,20 +15,26 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whole agents under the troubles that operators meet: each question gets exactly one result. */
 class DecisionsScenariosScenarioTest {
+    private static final int CAMPAIGN_RUNS = Integer.getInteger("decisions.runs", 10_000);
+
     static List<String> ready() {
         return DecisionsScenarioReader.READY;
     }
 
     private static List<DecisionsResult> assertAllPass(String name, int seeds) {
+        return assertAllPass(name, LongStream.rangeClosed(1, seeds));
+    }
+
+    private static List<DecisionsResult> assertAllPass(String name, LongStream seeds) {
         DecisionsPlan plan = Objects.requireNonNull(DecisionsScenarioReader.read(name, null));
-        List<DecisionsResult> results = LongStream.rangeClosed(1, seeds)
-                .parallel()
+        List<DecisionsResult> results = seeds.parallel()
                 .mapToObj(seed -> DecisionsRun.of(plan.withSeed(seed)))
                 .toList();
         List<String> failures = results.stream()
@@ -51,12 +57,33 @@ class DecisionsScenariosScenarioTest {
         assertTrue(result.results() > 1, result::why);
     }
 
+    @Tag("slow")
     @Test
     void everyQuestionGetsOneResultUnderMixedTroubles() {
-        List<DecisionsResult> results = assertAllPass("mixed-troubles", 22);
+        List<DecisionsResult> results = assertAllPass("mixed-troubles", 84);
         assertEquals(
                 EnumSet.allOf(TroubleKind.class),
                 results.stream().flatMap(result -> result.troubles().stream()).collect(Collectors.toSet()));
+    }
+
+    /** Clock repair drops the entry of an open question, or its author is many blocks behind or on a fork. */
+    @Tag("slow")
+    @Test
+    void noQuestionIsLeftOpenInRareOverlapsOfTroubles() {
+        assertAllPass("mixed-troubles", LongStream.of(149, 542, 937, 1_046, 1_445, 2_144));
+    }
+
+    @Tag("campaign")
+    @Timeout(3_600)
+    @Test
+    void everyQuestionGetsOneResultForManySeeds() {
+        assertAllPass("mixed-troubles", CAMPAIGN_RUNS);
+    }
+
+    @Tag("campaign")
+    @Test
+    void everyQuestionGetsOneResultInATree() {
+        assertAllPass("mixed-troubles-in-a-tree", CAMPAIGN_RUNS / 100);
     }
 
     /** No protocol survives this, so it shows that the checker sees a second result. */
