@@ -19,6 +19,9 @@ final class DecisionMemory implements DecisionStore {
     // guarded by this
     private final Map<String, byte[]> kept;
     private Map<String, byte[]> changed = new HashMap<>();
+    /** The change that a failed {@link #keep} waits for, by name. Its retry must not wait for later changes of others. */
+    private final Map<String, Long> awaited = new HashMap<>();
+
     private long changes;
     private long written;
     private long safe;
@@ -61,7 +64,15 @@ final class DecisionMemory implements DecisionStore {
             return true;
         }
         saving.run();
-        return isSafe(change);
+        return isSafeOrAwaited(wanted, change);
+    }
+
+    private synchronized boolean isSafeOrAwaited(Map<String, Bytes> wanted, long change) {
+        if (safe < change) {
+            // only names that are in `kept`, which bounds this map
+            wanted.keySet().stream().filter(kept::containsKey).forEach(name -> awaited.put(name, change));
+        }
+        return safe >= change;
     }
 
     @Override
@@ -72,9 +83,13 @@ final class DecisionMemory implements DecisionStore {
     /** An agent that could not keep something asks for the very same again, and finds it saved by then. */
     private synchronized long change(Map<String, Bytes> wanted) {
         if (wanted.entrySet().stream().allMatch(this::isKept)) {
-            return changes;
+            return wanted.keySet().stream()
+                    .mapToLong(name -> awaited.getOrDefault(name, changes))
+                    .max()
+                    .orElse(changes);
         }
         wanted.forEach((name, value) -> {
+            awaited.remove(name);
             byte[] bytes = value.toArray();
             if (saving != null) {
                 changed.put(name, bytes);

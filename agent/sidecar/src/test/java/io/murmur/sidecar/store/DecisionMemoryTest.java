@@ -58,6 +58,21 @@ class DecisionMemoryTest {
     }
 
     @Test
+    void aRetryDoesNotWaitForLaterChanges() {
+        DecisionMemory memory = new DecisionMemory(Map.of(), () -> {});
+        assertFalse(memory.keep(Map.of("ballot/1", ONE)));
+        try (MVStore file = MVStore.open(null)) {
+            memory.write(file.openMap("decisions"), true);
+        }
+        memory.synced();
+
+        assertFalse(memory.keep(Map.of("ballot/2", TWO)));
+
+        assertTrue(memory.keep(Map.of("ballot/1", ONE)));
+        assertFalse(memory.keep(Map.of("ballot/1", TWO)));
+    }
+
+    @Test
     void aStoreOfAnAgentThatNeverDecidedOpens() throws StoreException {
         long id;
         try (DiskStore store = open()) {
