@@ -19,6 +19,7 @@ import java.util.Objects;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -66,10 +67,34 @@ class ContentFetcherProperties {
         swarm.network().loss(loss).duplication(duplication).latency(MILLI, 40 * MILLI);
         Bytes content = content(length, seed);
         Hash hash = refer(swarm, content);
-        assertTrue(swarm.until(() -> fetched(swarm) == size - 1, 300 * SECOND), () -> fetched(swarm) + " have it");
+        for (int attempt = 0; !swarm.until(() -> fetched(swarm) == size - 1, 60 * SECOND); attempt++) {
+            assertTrue(attempt < 5, () -> fetched(swarm) + " have it");
+            fetchAgainWhereItWasGivenUp(swarm);
+        }
         swarm.chronicle()
                 .events(Event.ContentFetched.class)
                 .forEach(event -> assertEquals(new Event.ContentFetched(hash, content), event));
+    }
+
+    @Example
+    void anAgentThatGivesUpSaysSoAndGetsTheBytesWhenItIsAskedAgain() {
+        everyAgentGetsTheVeryBytesOverABadNetwork(40_000, 2_676_930, 6, 0.21, 0.04);
+    }
+
+    /** A fetch ends after many peers in a row have not answered. A read of the application starts the next one. */
+    private static void fetchAgainWhereItWasGivenUp(Swarm swarm) {
+        swarm.chronicle().observations().stream()
+                .filter(observed -> observed.event() instanceof Event.ContentMissing)
+                .toList()
+                .forEach(missing -> swarm.act(
+                        missing.agent(),
+                        agent -> agent.fetch(
+                                swarm.nowNanos(),
+                                Objects.requireNonNull(agent.state()
+                                        .get(
+                                                Scope.SWARM,
+                                                Swarm.bytes("key"),
+                                                swarm.tools().hasher())))));
     }
 
     /** One of many agents wants a content that only the owner has. */
