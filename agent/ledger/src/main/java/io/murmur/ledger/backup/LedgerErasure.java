@@ -36,12 +36,13 @@ public final class LedgerErasure {
         return links.eachShard(this::eraseShard).stream().flatMap(List::stream).toList();
     }
 
-    /** Former members that still have a replica count too. */
+    /** Former members that still have a replica count too, if they run. */
     private List<Outcome> eraseShard(int shard) {
         Map<String, LedgerPeer> replicas = new TreeMap<>();
         links.agents().holders(shard).forEach(peer -> replicas.put(peer.id(), peer));
         try {
             AdminReply.Described described = links.describe(shard);
+            replicas.values().retainAll(links.agents().alive());
             described.members().forEach(peer -> replicas.putIfAbsent(peer.id(), peer));
             AdminRequest request = new AdminRequest.Erase(described.commitIndex());
             return AdminLinks.each(

@@ -4,6 +4,7 @@ import io.murmur.ledger.backup.LedgerRecovery;
 import io.murmur.ledger.format.FramedFiles;
 import io.murmur.ledger.format.RecordFormat;
 import io.murmur.ledger.placement.Charter;
+import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardSeat;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -11,6 +12,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The directory of an agent that is not running, opened for reading only. The agent cannot start until it is closed. */
@@ -23,21 +26,60 @@ public final class StoppedMember implements AutoCloseable {
     /**
      * Opens a data directory, or its folder {@code ledger}.
      *
+     * @param others directories of the same ledger. If this one's member file is lost, the charter comes from them.
      * @throws IOException with one line for the operator
      */
-    public StoppedMember(Path path) throws IOException {
-        directory = Files.isDirectory(path.resolve("ledger")) ? path.resolve("ledger") : path;
-        if (!Files.exists(directory.resolve("member"))) {
-            throw new IOException(path + " holds no ledger, or this user may not read it");
+    public StoppedMember(Path path, List<Path> others) throws IOException {
+        directory = ledgerFolder(path);
+        MemberFile.Promises own = promisesOrNull(path);
+        if (own != null) {
+            charter = own.charter().getFirst();
+            shards = own.seats().stream().map(ShardSeat::shard).toList();
+        } else {
+            charter = others.stream()
+                    .map(StoppedMember::promisesOrNull)
+                    .filter(Objects::nonNull)
+                    .map(promises -> promises.charter().getFirst())
+                    .findFirst()
+                    .orElseThrow(() -> noLedger(path));
+            shards = IntStream.range(0, charter.shards())
+                    .filter(shard -> Files.isDirectory(RaftHost.folder(directory, charter, shard)))
+                    .boxed()
+                    .toList();
+            if (shards.isEmpty()) {
+                throw noLedger(path);
+            }
         }
-        MemberFile.Promises promises =
-                FramedFiles.read(directory.resolve("member"), new RecordFormat<>(MemberFile.Promises.class)).stream()
-                        .filter(found -> !found.charter().isEmpty())
-                        .findFirst()
-                        .orElseThrow(() -> new IOException(path + " belongs to an agent that never joined a ledger"));
-        charter = promises.charter().getFirst();
-        shards = promises.seats().stream().map(ShardSeat::shard).toList();
         lock = Files.exists(directory.resolve("lock")) ? lock(directory.resolve("lock")) : null;
+    }
+
+    public StoppedMember(Path path) throws IOException {
+        this(path, List.of());
+    }
+
+    private static Path ledgerFolder(Path path) {
+        return Files.isDirectory(path.resolve("ledger")) ? path.resolve("ledger") : path;
+    }
+
+    private static MemberFile.@Nullable Promises promisesOrNull(Path path) {
+        try {
+            return FramedFiles.read(ledgerFolder(path).resolve("member"), new RecordFormat<>(MemberFile.Promises.class))
+                    .stream()
+                    .filter(found -> !found.charter().isEmpty())
+                    .findFirst()
+                    .orElse(null);
+        } catch (IOException _) {
+            return null;
+        }
+    }
+
+    private static IOException noLedger(Path path) {
+        Path member = ledgerFolder(path).resolve("member");
+        return new IOException(
+                Files.isDirectory(member.resolveSibling("shards"))
+                        ? member
+                                + " is missing, unreadable or damaged: also name a directory of another agent of that ledger"
+                        : path + " holds no ledger, or this user may not read it");
     }
 
     private FileChannel lock(Path file) throws IOException {

@@ -265,9 +265,12 @@ class LedgerBackupIT {
             }
         }
 
+        Files.writeString(folder.resolve("old/b/member"), "damaged");
+        assertThrows(IOException.class, () -> new StoppedMember(folder.resolve("old/b")));
+
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (StoppedMember damaged = new StoppedMember(folder.resolve("old/a"));
-                StoppedMember whole = new StoppedMember(folder.resolve("old/b"));
+                StoppedMember whole = new StoppedMember(folder.resolve("old/b"), List.of(folder.resolve("old/c")));
                 StoppedMember behind = new StoppedMember(folder.resolve("old/c"))) {
             LedgerRecovery.ShardReport report = new LedgerRecovery(
                             List.of(behind.survivor(), damaged.survivor(), whole.survivor()), List.of())
@@ -304,6 +307,27 @@ class LedgerBackupIT {
             assertFalse(holds("old", "secret-"));
             assertEquals(
                     text("public"), cluster.at("c").get("overwritten").join().value());
+        }
+    }
+
+    @Test
+    void anErasureDoesNotWaitForAnAgentThatWasReplaced() throws IOException {
+        try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
+            cluster.pacing = new LedgerSettings.Pacing(
+                    Duration.ofMillis(600), Duration.ofSeconds(30), Duration.ofSeconds(3), 50);
+            cluster.start("a", "b", "c");
+            cluster.at("c").put("key", Bytes.NONE).join();
+            cluster.stop("c");
+            cluster.start("d");
+            cluster.await("c is replaced", () -> cluster.inspect("a").isEmpty());
+
+            List<LedgerErasure.Outcome> outcomes = cluster.admin("a").erase(Duration.ofMinutes(1));
+
+            assertEquals(
+                    Stream.of("a", "b", "d")
+                            .map(name -> new LedgerErasure.Outcome(0, name, ""))
+                            .toList(),
+                    outcomes);
         }
     }
 

@@ -52,7 +52,7 @@ final class LedgerRecoverCommand implements Callable<Integer> {
         List<StoppedMember> members = new ArrayList<>();
         try {
             for (Path directory : directories.stream().distinct().toList()) {
-                members.add(new StoppedMember(directory));
+                members.add(new StoppedMember(directory, directories));
             }
             recover(new LedgerRecovery(
                     members.stream().map(StoppedMember::survivor).toList(), MachineJars.load(jars)));
