@@ -15,7 +15,8 @@ final class CancelCommand extends ApiCommand {
         show(
                 client().delete("/v1/questions/" + Client.escaped(id), Map.of()),
                 QuestionDocument.class,
-                (question, out) -> out.println("taken back, and soon cancelled: " + Decided.text(question)));
+                (question, out) -> out.println(
+                        "taken back, and soon cancelled unless a quorum has answered: " + Decided.text(question)));
         return 0;
     }
 }

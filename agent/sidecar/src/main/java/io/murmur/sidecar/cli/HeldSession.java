@@ -82,7 +82,7 @@ final class HeldSession implements AutoCloseable {
         try {
             client.delete("/v1/sessions/" + id + (lockDelay ? "?force=true" : ""), Map.of());
         } catch (Failure e) {
-            System.err.println("murmur: session " + id + " may keep its lock until its ttl is over: " + e.getMessage());
+            System.err.println("murmur: session " + id + " stays open until its ttl is over: " + e.getMessage());
         }
     }
 }

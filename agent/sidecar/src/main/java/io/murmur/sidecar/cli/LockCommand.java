@@ -77,7 +77,7 @@ final class LockCommand extends ApiCommand {
             environment.put("MURMUR_LOCK_TOKEN", Long.toString(permit.join().token()));
             ChildProcess child = ChildProcess.start(command, environment, ChildProcess.Streams.INHERIT);
             new LockSupervisor(child, session.lease(), watchdog).run(signals);
-            requireLease(session);
+            requireLease(session, "the lock " + name + " is lost: ");
             return child.exitCode();
         } catch (CompletionException e) {
             throw e.getCause() instanceof Failure failure ? failure : e;
@@ -90,20 +90,20 @@ final class LockCommand extends ApiCommand {
     private Optional<PosixSignal> awaitTurn(CompletableFuture<?> permit, HeldSession session, SignalQueue signals)
             throws InterruptedException {
         do {
-            requireLease(session);
+            requireLease(session, "stopped waiting for the lock " + name + ": ");
             Optional<PosixSignal> signal = signals.poll(LockSupervisor.POLL_INTERVAL);
             if (signal.filter(ENDS_THE_WAIT::contains).isPresent()) {
                 return signal;
             }
             signal.filter(PosixSignal.TSTP::equals).ifPresent(JobControl::stopThisProcess);
         } while (!permit.isDone());
-        requireLease(session);
+        requireLease(session, "stopped waiting for the lock " + name + ": ");
         return Optional.empty();
     }
 
-    private void requireLease(HeldSession session) {
+    private void requireLease(HeldSession session, String failure) {
         session.lease().loss(System.nanoTime()).ifPresent(reason -> {
-            throw new Failure(Failure.UNREACHABLE, "the lock " + name + " is lost: " + reason);
+            throw new Failure(Failure.UNREACHABLE, failure + reason);
         });
     }
 
