@@ -87,9 +87,10 @@ class ClocksTest {
         swarm.put(owner, "kept", "yes");
         swarm.put(owner, "color", "green");
         swarm.run(2 * SECOND);
+        setAllClocks(swarm.size(), 0);
+        swarm.run(2 * SECOND); // nobody has corrected its versions yet
         swarm.crash(owner);
-        setAllClocks(owner, 0);
-        swarm.run(4 * SECOND);
+        assertTrue(swarm.until(() -> value(0, "kept") == null, LONG), "dropped while its owner seems live");
         swarm.put(0, "color", "blue");
         swarm.run(LONG);
         for (int i = 0; i < owner; i++) {
