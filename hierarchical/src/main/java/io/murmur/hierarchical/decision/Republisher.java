@@ -12,6 +12,9 @@ final class Republisher {
     /** How many of the last certificates a restarted voter publishes if nobody has. */
     private static final int AFTER_RESTART_MAX = 32;
 
+    /** Agents without a vote spread over so many turns after those of the voters, so that few of them publish the same. */
+    private static final int OBSERVER_TURNS = 60;
+
     private final Bytes publicKey;
     private final Notices notices;
     private final Epochs epochs;
@@ -63,13 +66,24 @@ final class Republisher {
             publish(next);
         }
         int turn = turn(epochs.current());
-        if (turn > 0) {
+        if (turn == 0) {
+            publishAsObserver(name);
+        } else {
             accusations.latest().values().stream()
                     .filter(evidence -> name.equals(DecisionNames.evidence(evidence)))
                     .forEach(evidence -> notices.evidence(evidence, turn));
             if (revocation != null) {
                 notices.revocation(name, revocation, turn);
             }
+        }
+    }
+
+    /** The voters may still wait for the present epoch, if its entry reached only agents without a vote. */
+    private void publishAsObserver(String name) {
+        Founding current = epochs.current();
+        if (current != null && name.equals(DecisionNames.epoch(current.epoch()))) {
+            int voters = current.epoch().voters().size();
+            notices.epoch(current, 1 + voters + Math.floorMod(publicKey.hashCode(), OBSERVER_TURNS));
         }
     }
 

@@ -66,11 +66,11 @@ class DecisionsScenariosScenarioTest {
                 results.stream().flatMap(result -> result.troubles().stream()).collect(Collectors.toSet()));
     }
 
-    /** Clock repair drops the entry of an open question, or its author is many blocks behind or on a fork. */
+    /** Clock repair drops a question or an epoch, or an author is many blocks behind or on a fork. */
     @Tag("slow")
     @Test
     void noQuestionIsLeftOpenInRareOverlapsOfTroubles() {
-        assertAllPass("mixed-troubles", LongStream.of(149, 542, 937, 1_046, 1_445, 2_144));
+        assertAllPass("mixed-troubles", LongStream.of(149, 542, 937, 1_046, 1_445, 2_144, 2_822));
     }
 
     @Tag("campaign")
