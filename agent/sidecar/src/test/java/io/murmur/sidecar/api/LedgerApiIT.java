@@ -217,9 +217,11 @@ public class LedgerApiIT {
     }
 
     @Test
-    void readingNeedsTheRoleReadAndAllElseWrite() {
+    void readingNeedsTheRoleReadBackupsAdminAndAllElseWrite() {
         for (Route route : new LedgerRoutes(swarm.agent("ada").node(), null).all()) {
-            assertEquals(route.method().equals("GET") ? AccessRole.READ : AccessRole.WRITE, route.role(), route.path());
+            AccessRole usual = route.method().equals("GET") ? AccessRole.READ : AccessRole.WRITE;
+            boolean administers = route.path().matches("/v1/ledger-(backups|restores|erasures).*");
+            assertEquals(administers ? AccessRole.ADMIN : usual, route.role(), route.path());
         }
     }
 
