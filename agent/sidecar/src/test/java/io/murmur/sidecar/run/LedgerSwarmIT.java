@@ -100,7 +100,7 @@ class LedgerSwarmIT {
         // the file comes as @FILE, which must reach the command unread
         String script = "f=${0#@}; mkdir $f.in && echo $MURMUR_LOCK_TOKEN >>$f && sleep 0.1 && rmdir $f.in && exit 7";
         NAMES.stream()
-                .map(name -> lock(name, "job", script, "@" + tokens))
+                .map(name -> lock(name, "--ttl=5m job", script, "@" + tokens))
                 .toList()
                 .forEach(run -> assertEquals(7, run.join().code(), run.join().err()));
 
@@ -109,9 +109,9 @@ class LedgerSwarmIT {
         assertEquals(1, swarm.at("ada", "ledger holders job").code());
     }
 
-    private static CompletableFuture<Ran> lock(String agent, String name, String script, String argument) {
+    private static CompletableFuture<Ran> lock(String agent, String words, String script, String argument) {
         return CompletableFuture.supplyAsync(
-                () -> swarm.at(agent, "lock --ttl=5m --wait=1m " + name, "--", "sh", "-c", script, argument),
+                () -> swarm.at(agent, "lock --wait=1m " + words, "--", "sh", "-c", script, argument),
                 Thread.ofPlatform()::start);
     }
 
@@ -204,7 +204,7 @@ class LedgerSwarmIT {
     @Order(Integer.MAX_VALUE)
     void aDeadAgentLosesItsLocksAndAMinorityAnswersNothing() throws Exception {
         Path pid = folder.resolve("pid");
-        CompletableFuture<Ran> holder = lock("cleo", "chief", "echo $$ >$0; exec sleep 170", pid.toString());
+        CompletableFuture<Ran> holder = lock("cleo", "--ttl=15s chief", "echo $$ >$0; exec sleep 170", pid.toString());
         receiver.await("the command runs", () -> pid.toFile().length() > 0);
         assertEquals(1, swarm.at("ada", "lock --wait=0s chief", "--", "true").code());
 
