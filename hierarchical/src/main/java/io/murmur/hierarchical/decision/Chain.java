@@ -221,10 +221,25 @@ final class Chain {
         if (isLast) {
             advance(block, changes);
         }
+        if (isUnlinked(block)) {
+            closed.raiseHorizon(position(block.height()), changes);
+        }
         closed.add(block, changes);
         complete = findComplete();
         version++;
         return new Update(changes, isRollback);
+    }
+
+    /**
+     * Returns whether the block before this one is unknown and too old to arrive. What this agent has from before it may be a
+     * fork of former voters, which lacks the true results.
+     */
+    private boolean isUnlinked(Block block) {
+        long before = block.height() - 1;
+        return before >= 0
+                && before < recent()
+                && block(before) == null
+                && !closed.hasAnchor(before, block.previous().prefix());
     }
 
     /** Removes the blocks from one height to another, both included. Returns whether there were any. */
