@@ -3,6 +3,7 @@ package io.murmur.hierarchical.agreement;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -385,14 +386,32 @@ public final class Agreement {
         Round now = now();
         if (state.step() == Step.PREVOTE
                 && !now.prevotesTimed
-                && now.votes(Phase.PREVOTE).isQuorumHeard()) {
+                && isQuorumPast(now.votes(Phase.PREVOTE))) {
             now.prevotesTimed = true;
             host.schedule(settings.nanos(Step.PREVOTE, state.round()), Step.PREVOTE, state.round());
         }
-        if (!now.precommitsTimed && now.votes(Phase.PRECOMMIT).isQuorumHeard()) {
+        if (!now.precommitsTimed && isQuorumPast(now.votes(Phase.PRECOMMIT))) {
             now.precommitsTimed = true;
             host.schedule(settings.nanos(Step.PRECOMMIT, state.round()), Step.PRECOMMIT, state.round());
         }
+    }
+
+    /**
+     * Returns whether a quorum has voted or is in a later round. A voter that restarted in a later round no longer has its votes
+     * of this one, so waiting for them could take for ever.
+     */
+    private boolean isQuorumPast(VoteCount votes) {
+        if (votes.isQuorumHeard()) {
+            return true;
+        }
+        BitSet heard = votes.heard();
+        long weight = 0;
+        for (int voter = 0; voter < voters.size(); voter++) {
+            if (heard.get(voter) || latestRounds[voter] > state.round()) {
+                weight += voters.weight(voter);
+            }
+        }
+        return voters.decides(weight);
     }
 
     private Round now() {
