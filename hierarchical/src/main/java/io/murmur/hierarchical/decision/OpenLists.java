@@ -90,6 +90,21 @@ final class OpenLists {
                 && confirmedForAll.contains(question);
     }
 
+    /** Returns whether voters with more than a third of the weight have lists, and none of their lists names a question. */
+    boolean isOmitted(Chain chain, Hash question) {
+        BitSet omitting = new BitSet();
+        BitSet listing = new BitSet();
+        usable(chain, chain.recent()).forEach(each -> {
+            int voter = chain.epoch().voter(each.writer);
+            if (voter >= 0) {
+                (each.list.questions().contains(question) ? listing : omitting).set(voter);
+            }
+        });
+        omitting.andNot(listing);
+        VoterSet voters = chain.voters();
+        return voters.hasHonest(omitting.stream().mapToLong(voters::weight).sum());
+    }
+
     /** Returns the lists about blocks of this chain, from a height on. */
     private Stream<Published> usable(Chain chain, long from) {
         return lists.values().stream().filter(each -> {

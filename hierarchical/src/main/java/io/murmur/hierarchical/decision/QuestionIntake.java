@@ -248,10 +248,14 @@ final class QuestionIntake {
         publish(chain);
     }
 
-    /** Returns whether a question is due, but voters that lack old blocks have no proof that it is still open. */
+    /**
+     * Returns whether voters that lack old blocks have no proof that a question is still open. Before it is due, missing lists are
+     * not enough: voters of release a3b3cb8 publish none.
+     */
     private boolean isLate(OpenQuestion question, Chain chain) {
-        return (question.isCancelled() || question.endMillis() <= local.nowMillis())
-                && !chain.isAfter(question.origin(), chain.position(chain.recent()))
-                && !lists.isConfirmedForAll(chain, question.id());
+        boolean isDue = question.isCancelled() || question.endMillis() <= local.nowMillis();
+        return !chain.isAfter(question.origin(), chain.position(chain.recent()))
+                && !lists.isConfirmedForAll(chain, question.id())
+                && (isDue || lists.isOmitted(chain, question.id()));
     }
 }
