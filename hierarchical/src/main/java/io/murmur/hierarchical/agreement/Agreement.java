@@ -384,9 +384,7 @@ public final class Agreement {
     /** A quorum has voted, but not yet for the same: the others get some more time. */
     private void time() {
         Round now = now();
-        if (state.step() == Step.PREVOTE
-                && !now.prevotesTimed
-                && isQuorumPast(now.votes(Phase.PREVOTE))) {
+        if (state.step() == Step.PREVOTE && !now.prevotesTimed && isQuorumPast(now.votes(Phase.PREVOTE))) {
             now.prevotesTimed = true;
             host.schedule(settings.nanos(Step.PREVOTE, state.round()), Step.PREVOTE, state.round());
         }

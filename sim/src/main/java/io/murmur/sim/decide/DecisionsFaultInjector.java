@@ -7,6 +7,7 @@ import io.murmur.sim.decide.DecisionsFault.Loss;
 import io.murmur.sim.decide.DecisionsFault.Partition;
 import io.murmur.sim.decide.DecisionsFault.Replace;
 import io.murmur.sim.decide.DecisionsFault.Restore;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ final class DecisionsFaultInjector {
     private final SimulatedAuthority authority;
     private final Timeline time;
     private final DecisionsNetwork network;
+    /** The agents that will be restored or crash for good, once for each such fault. */
+    private final List<Integer> toLoseDisk = new ArrayList<>();
+
     private int forksApart;
 
     DecisionsFaultInjector(DecisionsSwarm swarm, SimulatedAuthority authority) {
@@ -32,10 +36,16 @@ final class DecisionsFaultInjector {
     /** Schedules a fault whose times count from now. */
     void schedule(DecisionsFault fault) {
         switch (fault) {
-            case Crash(TimeSpan span, List<Integer> agents) ->
+            case Crash(TimeSpan span, List<Integer> agents) -> {
+                if (span.isEndless()) {
+                    toLoseDisk.addAll(agents);
+                }
                 during(span, () -> each(agents, DecidingAgent::crash), () -> each(agents, DecidingAgent::endCrash));
+            }
             case Restore(TimeSpan span, List<Integer> agents, long copyNanos) -> {
-                Consumer<DecidingAgent> restore = backUp(agents, copyNanos);
+                Consumer<DecidingAgent> restore =
+                        backUp(agents, copyNanos).andThen(agent -> toLoseDisk.remove(Integer.valueOf(agent.index())));
+                toLoseDisk.addAll(agents);
                 during(span, () -> each(agents, restore), () -> each(agents, DecidingAgent::endCrash));
             }
             case Partition(TimeSpan span, List<Integer> agents) ->
@@ -76,8 +86,11 @@ final class DecisionsFaultInjector {
         time.after(fork.span().fromNanos(), () -> when(() -> isReplaced(fork.agents()), split));
     }
 
+    /** An agent that loses its disk later does not count: with the fork, that could erase the new voters from every disk. */
     private boolean isReplaced(List<Integer> former) {
-        return swarm.checked().anyMatch(agent -> !former.contains(agent.index()) && authority.isCurrent(agent));
+        return swarm.checked()
+                .filter(agent -> !former.contains(agent.index()) && !toLoseDisk.contains(agent.index()))
+                .anyMatch(authority::isCurrent);
     }
 
     private void when(BooleanSupplier condition, Runnable action) {

@@ -73,6 +73,22 @@ class DecisionsScenariosScenarioTest {
         assertAllPass("mixed-troubles", LongStream.of(149, 542, 937, 1_046, 1_445, 2_144, 2_822));
     }
 
+    @Tag("slow")
+    @ParameterizedTest(name = "{1}")
+    @CsvSource(delimiter = '|', textBlock = """
+            8514 | former voters roll back a fork that is older than the kept blocks
+            9630 | a voter restarts in a later round than the others
+            3800 | one voter holds a late question
+            7337 | a voter and a barred voter hold a late question
+            7506 | one new voter holds a late question
+            8474 | only observers hold a late question
+            1444 | the agents that know the new voters are restored or lost
+            5758 | the only agent that knows the new voters is restored
+            """)
+    void noQuestionIsLeftOpenWhen(long seed, String trouble) {
+        assertAllPass("mixed-troubles", LongStream.of(seed));
+    }
+
     @Tag("campaign")
     @Timeout(3_600)
     @Test
