@@ -101,7 +101,7 @@ public final class PeerLinks implements AutoCloseable {
 
     /**
      * Connects, asks and waits. A request that the other agent cannot parse, because its release is older, is rejected as
-     * invalid. Any other failure counts as declined, so the request must bear repeating.
+     * invalid. Any other failure counts as declined, so the request must be idempotent.
      */
     public PeerReply ask(String address, PeerRequest request, Duration timeout) {
         ManagedChannel channel = channel(address);

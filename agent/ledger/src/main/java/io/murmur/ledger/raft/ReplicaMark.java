@@ -4,7 +4,7 @@ import io.murmur.protocol.wire.Bytes;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * What a replica has told its peers, and must still honour if its other files are damaged.
+ * What a replica has promised its peers, and must still honour if its other files are damaged.
  *
  * <p>From the log alone, a torn entry that was never acknowledged looks like an acknowledged one that the disk has lost
  * (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). The mark tells them apart.
