@@ -4790,6 +4790,9 @@ components:
         revoked:
           type: boolean
           description: whether the authority took its vote
+        reachable:
+          type: boolean
+          description: "whether it is a live member; absent if this agent cannot know, as for a voter of another group"
     VoterChange:
       description: One change of a voter's standing.
       type: object
@@ -4841,6 +4844,9 @@ components:
           items:
             $ref: "#/components/schemas/VoterChange"
           description: "what voters lost and got back, the latest first"
+        hasQuorum:
+          type: boolean
+          description: whether the reachable voters hold a quorum; absent if this agent cannot know
     WantedChange:
       description: "One change: a value for a key, or its deletion."
       type: object

@@ -44,6 +44,7 @@ attributes:
         - {id: seeds, value: seeds, brief: "No seed of the agent has answered yet, or the agent reaches its seeds from another address than others are told.", stability: development}
         - {id: telemetry, value: telemetry, brief: "The receiver of the agent's signals does not take them.", stability: development}
         - {id: api, value: api, brief: "The file of tokens, the certificate or the record of changes of the agent's API has a fault.", stability: development}
+        - {id: quorum, value: quorum, brief: The voters cannot decide. Reported once the agent knows of voters., stability: development}
   - key: murmur.service.health
     stability: development
     brief: What the last check of a service found.

@@ -60,6 +60,28 @@ tests:
               summary: "2 questions of swarm prod wait for their results: the voters do not agree."
               description: "Voters with more than two thirds of the weight must run and hear each other. `./murmur members` shows the dead: start them again."
 
+  - name: voters without a quorum
+    interval: 15s
+    input_series:
+      - {series: 'murmur_membership_size{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_member_state="alive"}', values: "4x60"}
+      - {series: 'murmur_agent_troubles{job="murmur", instance="a", murmur_swarm_name="prod", murmur_agent_zone="us", murmur_agent_name="ada", murmur_agent_trouble="quorum"}', values: "0x8 1x15 0x20"}
+      - {series: 'murmur_agent_troubles{job="murmur", instance="b", murmur_swarm_name="prod", murmur_agent_zone="eu", murmur_agent_name="ben", murmur_agent_trouble="quorum"}', values: "0x8 1x15 0x20"}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 5m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="MurmurQuorumLost", alertstate="firing", severity="warning", job="murmur", murmur_swarm_name="prod"}', value: 1}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 7m, exp_samples: []}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: MurmurQuorumLost
+        exp_alerts:
+          - exp_labels: {severity: warning, job: murmur, murmur_swarm_name: prod}
+            exp_annotations:
+              summary: "2 agents of swarm prod report that the voters cannot decide."
+              description: "`./murmur voters` shows which voters are unreachable: start or reconnect them."
+
   - name: results that take a moment, and a voter that has not heard of one, are no trouble
     interval: 15s
     input_series:

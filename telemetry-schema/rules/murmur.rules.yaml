@@ -187,6 +187,14 @@ groups:
         annotations:
           summary: "{{ $value }} questions of swarm {{ $labels.murmur_swarm_name }} wait for their results: the voters do not agree."
           description: "Voters with more than two thirds of the weight must run and hear each other. `./murmur members` shows the dead: start them again."
+      - alert: MurmurQuorumLost
+        expr: "sum by (job, murmur_swarm_name) (murmur_agent_troubles{murmur_agent_trouble=\"quorum\"}) > 0"
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} agents of swarm {{ $labels.murmur_swarm_name }} report that the voters cannot decide."
+          description: "`./murmur voters` shows which voters are unreachable: start or reconnect them."
       - alert: MurmurPassportEnds
         expr: "max by (job, instance, murmur_swarm_name, murmur_agent_zone, murmur_agent_name) (murmur_passport_remaining_seconds) < 604800"
         for: 1m

@@ -234,6 +234,15 @@ params:
       description: "Voters with more than two thirds of the weight must run and hear each other. `./murmur members` shows the dead: start them again."
       more: "If enough of them run, and `murmur_decision_failed_rounds_total` grows, compare their clocks. Nothing is lost: the results come once a quorum is there."
 
+    # Every agent reports it, so one alert stands for the swarm.
+    - alert: MurmurQuorumLost
+      expr: sum by (SWARM) (murmur.agent.troubles{murmur.agent.trouble="quorum"}) > 0
+      for: 2m
+      severity: warning
+      summary: "{{ $value }} agents of swarm SWARM report that the voters cannot decide."
+      description: "`./murmur voters` shows which voters are unreachable: start or reconnect them."
+      more: "If they are lost for good, see [after a lost quorum](voting.md#after-a-lost-quorum)."
+
     # A week, as the agent's log says it. Agents without security.passport have no such series.
     - alert: MurmurPassportEnds
       expr: max by (AGENT) (murmur.passport.remaining) < 604800

@@ -397,7 +397,9 @@ public final class MurmurAttributes {
         /** The receiver of the agent's signals does not take them. */
         TELEMETRY("telemetry"),
         /** The file of tokens, the certificate or the record of changes of the agent's API has a fault. */
-        API("api");
+        API("api"),
+        /** The voters cannot decide. Reported once the agent knows of voters. */
+        QUORUM("quorum");
 
         private final String value;
 
@@ -1238,7 +1240,7 @@ public final class MurmurAttributes {
         static final Attribute AGENT_INCARNATION = new Attribute(MurmurAttributes.AGENT_INCARNATION, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_NAME = new Attribute(MurmurAttributes.AGENT_NAME, List.of(), Stability.DEVELOPMENT);
         static final Attribute AGENT_STATE = new Attribute(MurmurAttributes.AGENT_STATE, List.of("new", "joining", "ready", "silent", "leaving", "left"), Stability.DEVELOPMENT);
-        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api"), Stability.DEVELOPMENT);
+        static final Attribute AGENT_TROUBLE = new Attribute(MurmurAttributes.AGENT_TROUBLE, List.of("store", "clock", "identity", "memory", "key", "seeds", "telemetry", "api", "quorum"), Stability.DEVELOPMENT);
         static final Attribute AGENT_ZONE = new Attribute(MurmurAttributes.AGENT_ZONE, List.of(), Stability.DEVELOPMENT);
         static final Attribute CHANGE_TYPE = new Attribute(MurmurAttributes.CHANGE_TYPE, List.of("lifecycle", "member", "removal", "refutation", "identity", "awareness", "collection", "leadership", "regrouping", "division", "merger", "loss", "abandonment", "candidacy", "vote", "lease", "following", "configuration", "listing", "referral", "clock"), Stability.DEVELOPMENT);
         static final Attribute CLOCK_CHANGE = new Attribute(MurmurAttributes.CLOCK_CHANGE, List.of("slept", "set", "differs", "agrees"), Stability.DEVELOPMENT);

@@ -67,8 +67,6 @@ final class DecisionGauges implements AutoCloseable {
     }
 
     private static QuestionState state(Poll poll, VoterSet voters, long nowMillis) {
-        boolean isOver = poll.asked().question().endMillis() <= nowMillis;
-        boolean hasQuorum = poll.weights().stream().anyMatch(voters::decides);
-        return isOver || hasQuorum ? QuestionState.DUE : QuestionState.ANSWERING;
+        return poll.isDue(voters, nowMillis) ? QuestionState.DUE : QuestionState.ANSWERING;
     }
 }

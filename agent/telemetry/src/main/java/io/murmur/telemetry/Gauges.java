@@ -11,6 +11,7 @@ import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableDoubleMeasurement;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ final class Gauges implements AutoCloseable {
     private final BatchCallback callback;
     private volatile @Nullable Supplier<Holdings> holdings;
     private volatile @Nullable Supplier<Set<AgentTrouble>> troubled;
+    private volatile BooleanSupplier hasVoters = () -> false;
     private volatile int awareness;
     private volatile double clockAheadSeconds;
 
@@ -61,6 +63,10 @@ final class Gauges implements AutoCloseable {
 
     void troubled(Supplier<Set<AgentTrouble>> now) {
         troubled = now;
+    }
+
+    void hasVoters(BooleanSupplier now) {
+        hasVoters = now;
     }
 
     void awareness(int now) {
@@ -100,7 +106,10 @@ final class Gauges implements AutoCloseable {
     @SuppressWarnings("EnumOrdinal") // series are in the order of the constants
     private void troubles(Set<AgentTrouble> now) {
         for (AgentTrouble trouble : AgentTrouble.values()) {
-            troubles.record(now.contains(trouble) ? 1 : 0, Series.TROUBLES.get(trouble.ordinal()));
+            // Only swarms with voters pay for that series.
+            if (trouble != AgentTrouble.QUORUM || hasVoters.getAsBoolean()) {
+                troubles.record(now.contains(trouble) ? 1 : 0, Series.TROUBLES.get(trouble.ordinal()));
+            }
         }
     }
 

@@ -221,6 +221,7 @@ public final class Telemetry implements AutoCloseable {
     /** Has what the agent knows of questions and voters reported at each collection from now on. Any thread may call this. */
     public void decides(Supplier<DecisionView> now) {
         shared.decisions().decides(now);
+        shared.gauges().hasVoters(() -> now.get().founding() != null);
     }
 
     /**

@@ -45,7 +45,12 @@ public record DecisionView(
      * @param weights how much weight each choice has by the ballots that are here
      * @param answer of this agent; 0 for none
      */
-    public record Poll(AskedQuestion asked, List<Long> weights, int answer) {}
+    public record Poll(AskedQuestion asked, List<Long> weights, int answer) {
+        /** Returns whether only the agreement is awaited: the question has ended, or a choice has a quorum. */
+        public boolean isDue(VoterSet voters, long nowMillis) {
+            return asked.question().endMillis() <= nowMillis || weights.stream().anyMatch(voters::decides);
+        }
+    }
 
     /** Returns the epoch that the agent is in; null as long as it knows of none. */
     public @Nullable Founding founding() {

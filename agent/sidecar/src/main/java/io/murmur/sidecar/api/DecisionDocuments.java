@@ -84,9 +84,13 @@ public final class DecisionDocuments {
      * @param epoch absent as long as nobody has named the first voters
      * @param voters all that the authority named, also those without a vote
      * @param history what voters lost and got back, the latest first
+     * @param hasQuorum whether the reachable voters hold a quorum; absent if this agent cannot know
      */
     public record VotersDocument(
-            @Nullable EpochDocument epoch, List<VoterDocument> voters, List<VoterChangeDocument> history) {}
+            @Nullable EpochDocument epoch,
+            List<VoterDocument> voters,
+            List<VoterChangeDocument> history,
+            @Nullable Boolean hasQuorum) {}
 
     /**
      * One voter.
@@ -100,6 +104,7 @@ public final class DecisionDocuments {
      * @param backMillis when it gets its vote back, in milliseconds since the Unix epoch; absent if it has it, or if only the
      *     authority can give it back
      * @param revoked whether the authority took its vote
+     * @param reachable whether it is a live member; absent if this agent cannot know, as for a voter of another group
      */
     public record VoterDocument(
             String id,
@@ -109,7 +114,8 @@ public final class DecisionDocuments {
             int honesty,
             int presence,
             @Nullable Long backMillis,
-            boolean revoked) {}
+            boolean revoked,
+            @Nullable Boolean reachable) {}
 
     /**
      * One change of a voter's standing.

@@ -7,11 +7,12 @@ import io.murmur.hierarchical.decision.EpochVoter;
 import io.murmur.hierarchical.decision.Founding;
 import io.murmur.hierarchical.decision.Standing;
 import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.DecisionDocuments.VoterChangeDocument;
 import io.murmur.sidecar.api.DecisionDocuments.VoterDocument;
 import io.murmur.sidecar.api.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.node.QuorumTrouble;
+import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.security.OwnerKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes the voters that an agent knows.
  *
- * @param roster has their names
+ * @param swarm has their names and status
+ * @param isStalled whether the agent reports that the voters cannot decide
  */
-record VoterFinder(DecisionView view, Roster roster) {
+record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
     VotersDocument describe() {
         Founding founding = view.founding();
         return new VotersDocument(
@@ -31,7 +33,8 @@ record VoterFinder(DecisionView view, Roster roster) {
                 founding == null
                         ? List.of()
                         : founding.epoch().voters().stream().map(this::voter).toList(),
-                history());
+                history(),
+                founding == null ? null : QuorumTrouble.hasQuorum(founding.epoch(), swarm, isStalled));
     }
 
     private static double stake(Standing standing) {
@@ -47,7 +50,7 @@ record VoterFinder(DecisionView view, Roster roster) {
     }
 
     private @Nullable String name(EpochVoter voter) {
-        Member member = roster.find(OwnerKey.idOf(voter.key()));
+        Member member = swarm.roster().find(OwnerKey.idOf(voter.key()));
         return member == null ? null : member.name();
     }
 
@@ -62,7 +65,8 @@ record VoterFinder(DecisionView view, Roster roster) {
                 percent(standing.honesty()),
                 percent(standing.presence()),
                 standing.isBarred() && !isRevoked ? standing.backMillis() : null,
-                isRevoked);
+                isRevoked,
+                QuorumTrouble.reachable(voter, swarm, isStalled));
     }
 
     /** Compares each epoch with the one before, in which the same voters had other weights. */

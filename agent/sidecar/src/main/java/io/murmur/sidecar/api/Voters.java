@@ -17,6 +17,7 @@ import io.murmur.sidecar.api.DecisionDocuments.VotersDocument;
 import io.murmur.sidecar.authority.AuthorityKey;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
+import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
@@ -38,7 +39,8 @@ final class Voters {
     }
 
     private VoterFinder finder() {
-        return new VoterFinder(node.decisions().view(), node.view().roster());
+        boolean isStalled = !node.troubles().reason(Trouble.QUORUM).isEmpty();
+        return new VoterFinder(node.decisions().view(), node.view(), isStalled);
     }
 
     VotersDocument list() throws Refused {

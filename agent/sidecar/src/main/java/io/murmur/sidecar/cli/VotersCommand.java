@@ -37,7 +37,7 @@ final class VotersCommand extends ApiCommand {
             out.println("there are no voters yet: see `murmur found`");
             return;
         }
-        Table table = new Table("VOTER", "ID", "WEIGHT", "STAKE", "HONESTY", "PRESENCE", "VOTE");
+        Table table = new Table("VOTER", "ID", "WEIGHT", "STAKE", "HONESTY", "PRESENCE", "VOTE", "REACHABLE");
         List<VoterDocument> byName = known.voters().stream()
                 .sorted(Comparator.comparing(voter -> name(voter.name())))
                 .toList();
@@ -49,10 +49,12 @@ final class VotersCommand extends ApiCommand {
                     stake(voter.stake()),
                     voter.honesty() + " %",
                     voter.presence() + " %",
-                    vote(voter));
+                    vote(voter),
+                    answer(voter.reachable()));
         }
         table.print(out);
         out.println(Decided.words(known.epoch()));
+        out.println("the reachable voters hold a quorum: " + answer(known.hasQuorum()));
         if (!known.history().isEmpty()) {
             Table history = new Table("TIME", "VOTER", "ID", "WHAT", "STAKE");
             for (VoterChangeDocument change : known.history()) {
@@ -66,6 +68,10 @@ final class VotersCommand extends ApiCommand {
             out.println();
             history.print(out);
         }
+    }
+
+    private static String answer(@Nullable Boolean known) {
+        return known == null ? "unknown" : known ? "yes" : "no";
     }
 
     private static String name(@Nullable String name) {

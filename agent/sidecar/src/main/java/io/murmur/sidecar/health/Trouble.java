@@ -27,7 +27,9 @@ public enum Trouble {
     /** The ledger is not founded, or a shard lacks a leader, a member or room. Gossip goes on without it. */
     LEDGER(true),
     /** The record of changes cannot be written. */
-    AUDIT(true);
+    AUDIT(true),
+    /** The voters cannot decide. Gossip and the ledger go on without them. */
+    QUORUM(true);
 
     private final boolean ready;
 

@@ -20,6 +20,7 @@ import io.murmur.sidecar.log.IsolationWatch;
 import io.murmur.sidecar.node.MemoryTrouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.node.QuorumTrouble;
 import io.murmur.sidecar.operation.ConfigSource;
 import io.murmur.sidecar.operation.KeyEntries;
 import io.murmur.sidecar.operation.Operations;
@@ -155,6 +156,7 @@ public final class Sidecar implements AutoCloseable {
             sidecar.everySecond(() -> fullness.look(started.view()));
             sidecar.every(LOOK_SECONDS, servers::look);
             sidecar.followLedger();
+            sidecar.followQuorum();
             sidecar.every(CONDITION_SECONDS, new ConditionEntry(node)::look);
             return sidecar;
         } finally {
@@ -180,6 +182,11 @@ public final class Sidecar implements AutoCloseable {
                 cards,
                 operations.keys()::ring,
                 signals == null ? null : signals.ledger(node.config().telemetry()));
+    }
+
+    private void followQuorum() {
+        QuorumTrouble quorum = new QuorumTrouble(node.troubles());
+        everySecond(() -> quorum.look(node.view(), node.decisions().view(), System.currentTimeMillis()));
     }
 
     private void followLedger() {

@@ -166,6 +166,7 @@ final class Signals implements Observer, AutoCloseable {
             case KEY -> AgentTrouble.KEY;
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
+            case QUORUM -> AgentTrouble.QUORUM;
             case PASSPORT -> null; // the time that is left says it, and only agents with passports pay for that series
             case LEDGER -> null; // the ledger has a gauge of its own, by cause
             case TOKENS, CERTIFICATE, AUDIT -> AgentTrouble.API;

@@ -13,6 +13,7 @@ export const REMEDIES = {
   certificate: ['Renew the certificate or mend its files: the agent reads them again by itself.', ['health']],
   ledger: ['See which shard lacks a leader, a member or room.', ['ledger status']],
   audit: ['Make room on the disk, or mend the permissions of the file.', ['health']],
+  quorum: ['Start or reconnect the voters that are down. If they are lost for good, start over with a new authority.', ['voters']],
 };
 
 /** What to do while the agent is not a ready member of its swarm. */

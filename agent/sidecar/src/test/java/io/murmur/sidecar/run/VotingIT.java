@@ -14,7 +14,10 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.node.QuorumTrouble;
 import io.murmur.sidecar.run.VotingSwarm.Said;
 import io.murmur.sidecar.security.VoteSignatures;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +54,59 @@ class VotingIT {
                 String verdict = VotingSwarm.succeed("verify", file.toString(), "--authority=" + swarm.authorityFile());
                 assertTrue(verdict.startsWith("verified") && verdict.contains("roll out v2"), verdict);
             }
+        }
+    }
+
+    @Test
+    void aLostQuorumIsATroubleUntilTheVotersAreBack() throws Exception {
+        try (VotingSwarm swarm = new VotingSwarm(folder, 4)) {
+            swarm.found(4);
+            Node node = swarm.node(0);
+            swarm.kill(2);
+            swarm.kill(3);
+            swarm.await(() -> node.view().roster().live() == 2);
+            look(new QuorumTrouble(node.troubles()), node, QuorumTrouble.UNREACHABLE_SECONDS, 0);
+            String health = swarm.done(0, "health");
+            assertTrue(health.contains("quorum: the reachable voters hold no quorum"), health);
+            String voters = swarm.done(0, "voters");
+            assertEquals(
+                    2,
+                    voters.lines()
+                            .filter(line -> line.matches("agent-[23] .* no *"))
+                            .count(),
+                    voters);
+            assertTrue(voters.contains("hold a quorum: no"), voters);
+
+            swarm.start();
+            swarm.await(() -> node.troubles().reason(Trouble.QUORUM).isEmpty());
+            assertTrue(swarm.done(0, "voters").contains("hold a quorum: yes"));
+        }
+    }
+
+    @Test
+    void anOverdueResultIsATroubleUntilABlockArrives() throws Exception {
+        try (VotingSwarm swarm = new VotingSwarm(folder, 4)) {
+            swarm.found(4);
+            Node node = swarm.node(0);
+            String id = swarm.ask(0, "roll out v2");
+            Troubles troubles = new Troubles();
+            QuorumTrouble quorum = new QuorumTrouble(troubles);
+            look(quorum, node, QuorumTrouble.OVERDUE_SECONDS, 0);
+            look(quorum, node, QuorumTrouble.OVERDUE_SECONDS - 1, Long.MAX_VALUE);
+            assertEquals("", troubles.reason(Trouble.QUORUM), "the time before the question's end does not count");
+            look(quorum, node, 1, Long.MAX_VALUE);
+            assertTrue(troubles.reason(Trouble.QUORUM).startsWith("a result is overdue"));
+
+            vote(swarm, 0, 3, id);
+            assertEquals(QuestionOutcome.DECIDED, swarm.result(id).outcome());
+            look(quorum, node, 1, Long.MAX_VALUE);
+            assertEquals("", troubles.reason(Trouble.QUORUM));
+        }
+    }
+
+    private static void look(QuorumTrouble quorum, Node node, int seconds, long nowMillis) {
+        for (int second = 0; second < seconds; second++) {
+            quorum.look(node.view(), node.decisions().view(), nowMillis);
         }
     }
 
