@@ -6,6 +6,7 @@ import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.state.Parcel;
 import io.murmur.ledger.state.ShardAnswer;
 import io.murmur.ledger.state.ShardCommand;
+import io.murmur.ledger.state.ShardState;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -34,6 +35,7 @@ final class ShardLane {
     private static final int COMMAND_BYTES = 512;
     private static final int RETRY_MILLIS = 15;
     private static final int PARKED_MILLIS_MAX = 50;
+    private static final int RESTORING_MILLIS = 250;
 
     /** All commands of a parcel are concurrent, so any order is right. In this one, transactions cannot starve the others. */
     private static final Comparator<Waiting> IN_PARCEL = Comparator.comparing((Waiting waiting) -> !waiting.frees())
@@ -193,6 +195,7 @@ final class ShardLane {
     private void deliver(Waiting waiting, ShardAnswer answer) {
         switch (answer) {
             case ShardAnswer.Again _ -> park(waiting);
+            case ShardAnswer.Failed failed when failed.message().equals(ShardState.RESTORING) -> failLater(waiting, failed);
             case ShardAnswer.Failed failed -> fail(waiting, failed.reason(), failed.message());
             default -> {
                 if (waiting.answer.complete(answer)) {
@@ -200,6 +203,12 @@ final class ShardLane {
                 }
             }
         }
+    }
+
+    /** Each refusal costs a log entry, so clients that retry without backoff would slow down the restore. */
+    private void failLater(Waiting waiting, ShardAnswer.Failed failed) {
+        long remainingMillis = TimeUnit.NANOSECONDS.toMillis(waiting.terms.endNanos() - System.nanoTime());
+        after(Math.clamp(remainingMillis / 2, 0, RESTORING_MILLIS), () -> fail(waiting, failed.reason(), failed.message()));
     }
 
     /** Fails the commands whose deadline has passed. */

@@ -51,7 +51,9 @@ final class RestoreGate {
 
     private void load(List<LedgerValue> loaded, long version) {
         StepRules.require(version != 0, "this restore has not begun");
-        if (rows.bytes() + rows.growth(loaded) > bytesMax) {
+        long room = bytesMax - rows.bytes();
+        // The weight bounds the growth, and needs no lookup.
+        if (ShardRows.weight(loaded) > room && rows.growth(loaded) > room) {
             throw new LedgerException(LedgerException.Reason.FULL, "a shard may hold " + bytesMax + " bytes");
         }
         loaded.forEach(row -> rows.write(new LedgerValue(row.key(), row.value(), version)));

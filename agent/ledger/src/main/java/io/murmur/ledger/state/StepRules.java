@@ -35,9 +35,8 @@ public final class StepRules {
     public static void checkRow(LedgerValue row) {
         require(row.version() > 0, "a row has a version");
         checkValue(row.value());
-        List<String> parts = List.of(row.key().split("\0", -1));
-        boolean isRecord = parts.size() == 4 && row.key().startsWith("\0m");
-        (isRecord ? parts.subList(1, 4) : List.of(row.key())).forEach(StepRules::checkKey);
+        List<String> parts = row.key().startsWith("\0m") ? List.of(row.key().split("\0", -1)) : List.of();
+        (parts.size() == 4 ? parts.subList(1, 4) : List.of(row.key())).forEach(StepRules::checkKey);
     }
 
     /** Returns how much of a shard's room a row takes. */
@@ -46,11 +45,24 @@ public final class StepRules {
     }
 
     public static void checkPrefix(String prefix) {
+        if (prefix.length() <= LedgerLimits.KEY_BYTES_MAX && isAsciiWithoutNul(prefix)) {
+            return;
+        }
         byte[] bytes = prefix.getBytes(UTF_8);
         require(
                 bytes.length <= LedgerLimits.KEY_BYTES_MAX,
                 "a key has at most " + LedgerLimits.KEY_BYTES_MAX + " bytes");
         require(prefix.indexOf(0) < 0 && new String(bytes, UTF_8).equals(prefix), "a key is Unicode text without NUL");
+    }
+
+    private static boolean isAsciiWithoutNul(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (next == 0 || next > 0x7F) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static void checkValue(Bytes value) {

@@ -1,12 +1,14 @@
 package io.murmur.ledger.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.RestoreStep;
 import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.SteppedShard;
 import io.murmur.protocol.wire.Bytes;
@@ -71,6 +73,20 @@ class ShardLaneTest {
         answers.forEach(CompletableFuture::join);
         shard.apply(new ShardCommand.Finish(2, true));
         assertEquals(3, shard.counter("n"));
+    }
+
+    @Test
+    void aRefusalDuringARestoreIsDelayed() {
+        SteppedShard shard = new SteppedShard(1000);
+        ShardLane lane = new ShardLane(
+                0, new Network(parcel -> CompletableFuture.completedFuture(new PeerReply.Answered(shard.apply(parcel)))), LONG);
+        lane.submit(new ShardCommand.Restore(1, new RestoreStep.Close(true)), RequestTerms.within(LONG)).join();
+        for (int retry = 0; retry < 2; retry++) {
+            long began = System.nanoTime();
+            Throwable failure = lane.submit(ADD, RequestTerms.within(LONG)).handle((_, thrown) -> thrown).join();
+            assertTrue(Duration.ofNanos(System.nanoTime() - began).toMillis() >= 250);
+            assertEquals(LedgerException.Reason.UNAVAILABLE, LedgerException.of(failure).reason());
+        }
     }
 
     @Test
