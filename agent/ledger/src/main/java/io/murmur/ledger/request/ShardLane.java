@@ -195,7 +195,8 @@ final class ShardLane {
     private void deliver(Waiting waiting, ShardAnswer answer) {
         switch (answer) {
             case ShardAnswer.Again _ -> park(waiting);
-            case ShardAnswer.Failed failed when failed.message().equals(ShardState.RESTORING) -> failLater(waiting, failed);
+            case ShardAnswer.Failed failed
+            when failed.message().equals(ShardState.RESTORING) -> failLater(waiting, failed);
             case ShardAnswer.Failed failed -> fail(waiting, failed.reason(), failed.message());
             default -> {
                 if (waiting.answer.complete(answer)) {
@@ -208,7 +209,9 @@ final class ShardLane {
     /** Each refusal costs a log entry, so clients that retry without backoff would slow down the restore. */
     private void failLater(Waiting waiting, ShardAnswer.Failed failed) {
         long remainingMillis = TimeUnit.NANOSECONDS.toMillis(waiting.terms.endNanos() - System.nanoTime());
-        after(Math.clamp(remainingMillis / 2, 0, RESTORING_MILLIS), () -> fail(waiting, failed.reason(), failed.message()));
+        after(
+                Math.clamp(remainingMillis / 2, 0, RESTORING_MILLIS),
+                () -> fail(waiting, failed.reason(), failed.message()));
     }
 
     /** Fails the commands whose deadline has passed. */

@@ -79,13 +79,20 @@ class ShardLaneTest {
     void aRefusalDuringARestoreIsDelayed() {
         SteppedShard shard = new SteppedShard(1000);
         ShardLane lane = new ShardLane(
-                0, new Network(parcel -> CompletableFuture.completedFuture(new PeerReply.Answered(shard.apply(parcel)))), LONG);
-        lane.submit(new ShardCommand.Restore(1, new RestoreStep.Close(true)), RequestTerms.within(LONG)).join();
+                0,
+                new Network(parcel -> CompletableFuture.completedFuture(new PeerReply.Answered(shard.apply(parcel)))),
+                LONG);
+        lane.submit(new ShardCommand.Restore(1, new RestoreStep.Close(true)), RequestTerms.within(LONG))
+                .join();
         for (int retry = 0; retry < 2; retry++) {
             long began = System.nanoTime();
-            Throwable failure = lane.submit(ADD, RequestTerms.within(LONG)).handle((_, thrown) -> thrown).join();
+            Throwable failure = lane.submit(ADD, RequestTerms.within(LONG))
+                    .handle((_, thrown) -> thrown)
+                    .join();
             assertTrue(Duration.ofNanos(System.nanoTime() - began).toMillis() >= 250);
-            assertEquals(LedgerException.Reason.UNAVAILABLE, LedgerException.of(failure).reason());
+            assertEquals(
+                    LedgerException.Reason.UNAVAILABLE,
+                    LedgerException.of(failure).reason());
         }
     }
 
