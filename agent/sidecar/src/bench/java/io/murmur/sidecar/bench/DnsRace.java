@@ -66,8 +66,7 @@ final class DnsRace {
         for (Map.Entry<String, Set<String>> service : wanted.entrySet()) {
             for (String address : service.getValue()) {
                 String body = "{port: 80, id: at-%s, address: %s}".formatted(address.replace('.', '-'), address);
-                agent.operations()
-                        .services()
+                agent.services()
                         .register(ServiceSpec.read(service.getKey(), body))
                         .join();
             }

@@ -2,7 +2,6 @@ package io.murmur.sidecar.api;
 
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
-import io.murmur.sidecar.api.Documents.EntryDocument;
 import io.netty.channel.Channel;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,8 +103,8 @@ final class ApiResponse {
     }
 
     /** Returns this answer for a request that wrote several entries. */
-    ApiResponse wrote(List<EntryDocument> entries) {
-        keys = entries.stream().map(EntryDocument::label).toList();
+    ApiResponse wrote(List<String> labels) {
+        keys = labels;
         return this;
     }
 

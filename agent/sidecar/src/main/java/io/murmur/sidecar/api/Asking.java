@@ -40,7 +40,7 @@ final class Asking {
 
     ApiResponse ask(ApiRequest request) throws Refused {
         int withinMillis = within(String.valueOf(request.text(WITHIN)));
-        Audience audience = Posting.audience(request);
+        Audience audience = TagRoutes.audience(request);
         List<Member> known = known(audience);
         int live = node.config().hierarchical() ? counts.count(null).live() : known.size();
         int oneOf = Math.max(1, Math.ceilDiv(live, ASKED_MAX));

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.api;
 
-import io.murmur.sidecar.api.Documents.EntryDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntryDocument;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,6 +3,7 @@ package io.murmur.sidecar.api;
 import static io.murmur.sidecar.api.Parameter.PREFIX;
 import static io.murmur.sidecar.api.Parameter.SCOPE;
 import static io.murmur.sidecar.api.Parameter.WRITERS;
+import static io.murmur.sidecar.api.ProblemKind.WRITING;
 
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.JointOutcome;
@@ -13,7 +14,7 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.api.BatchDocuments.ChangesDocument;
 import io.murmur.sidecar.api.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.api.BatchDocuments.WrittenDocument;
-import io.murmur.sidecar.api.Documents.EntryDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.GuardedDraft;
 import io.murmur.sidecar.node.Node;
@@ -38,25 +39,20 @@ final class BatchRequests {
         this.reader = new ChangeReader(node, keys);
     }
 
-    /**
-     * Returns the routes.
-     *
-     * @param writing the reasons to refuse a write
-     */
-    List<Route> routes(ProblemKind... writing) {
+    List<Route> routes() {
         return List.of(
                 Route.post("/v1/entries", this::write)
                         .does("Writes and deletes up to 128 entries together: all of them, or none.")
                         .reads(ChangesDocument.class)
                         .tells(WrittenDocument.class)
-                        .refuses(writing)
+                        .refuses(WRITING)
                         .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER, ProblemKind.RESERVED),
                 Route.delete("/v1/entries", this::delete)
                         .does(
                                 "Deletes all entries whose keys begin with a `prefix`, or that only `writers` may write. One request deletes up to 4,096.")
                         .takes(SCOPE, WRITERS, PREFIX)
                         .tells(DeletedDocument.class)
-                        .refuses(writing)
+                        .refuses(WRITING)
                         .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER));
     }
 
@@ -64,7 +60,8 @@ final class BatchRequests {
         List<EntryDocument> written = written(reader.read(request.body()), request).stream()
                 .map(entries::document)
                 .toList();
-        return ApiResponse.json(200, new WrittenDocument(written)).wrote(written);
+        return ApiResponse.json(200, new WrittenDocument(written))
+                .wrote(written.stream().map(EntryDocument::label).toList());
     }
 
     private List<Entry> written(List<GuardedDraft> drafts, ApiRequest request) throws Refused {

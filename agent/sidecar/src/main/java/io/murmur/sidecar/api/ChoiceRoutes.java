@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests to choose agents for a task. */
-record ChoiceRoutes(Node node, TagRule tags) {
+public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
     private static final Parameter COUNT =
             new Parameter("count", false, "How many agents.", new Range(1, ChoiceWish.COUNT_MAX), "1");
     private static final Parameter BY = Parameter.query(
@@ -47,10 +47,11 @@ record ChoiceRoutes(Node node, TagRule tags) {
 
     private static final Pattern WEIGHTED = Pattern.compile("(load|latency)(?::(\\d{1,3}))?");
 
-    List<Route> all() {
+    @Override
+    public List<Route> routes() {
         return List.of(Route.get("/v1/choose", this::choose)
                 .does("Chooses agents for a task. All agents with the same state and members choose the same.")
-                .takes(COUNT, BY, SPREAD, TASK, Posting.ZONE, TagRoutes.WHERE)
+                .takes(COUNT, BY, SPREAD, TASK, TagRoutes.ZONE, TagRoutes.WHERE)
                 .tells(ChosenAgentsDocument.class));
     }
 
@@ -59,7 +60,7 @@ record ChoiceRoutes(Node node, TagRule tags) {
         String task = request.text(TASK);
         boolean apart = request.choice(SPREAD).equals("zone");
         ChoiceWish wish = new ChoiceWish(request.number(COUNT), weights, apart, task == null ? "" : task);
-        Audience audience = Posting.audience(request);
+        Audience audience = TagRoutes.audience(request);
         View view = node.view();
         List<Member> members =
                 Where.members(view.roster(), audience.zone(), TagRoutes.where(request), tags.services()::tags);

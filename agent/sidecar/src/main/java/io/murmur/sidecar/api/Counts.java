@@ -13,11 +13,11 @@ import io.murmur.sidecar.node.View;
 import org.jspecify.annotations.Nullable;
 
 /** Answers how many agents there are. A call may take a while and belongs on a virtual thread. */
-final class Counts {
+public final class Counts {
     private final Node node;
     private final Entries entries;
 
-    Counts(Node node, Entries entries) {
+    public Counts(Node node, Entries entries) {
         this.node = node;
         this.entries = entries;
     }

@@ -14,6 +14,7 @@ import static io.murmur.sidecar.api.ProblemKind.NOT_SAVED;
 import static io.murmur.sidecar.api.ProblemKind.NO_AUTHORITY;
 import static io.murmur.sidecar.api.ProblemKind.NO_VOTERS;
 import static io.murmur.sidecar.api.ProblemKind.QUESTIONS;
+import static io.murmur.sidecar.api.ProblemKind.WRITING;
 
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.api.DecisionDocuments.AnswerDocument;
@@ -26,20 +27,23 @@ import io.murmur.sidecar.api.DecisionDocuments.QuestionsDocument;
 import io.murmur.sidecar.api.DecisionDocuments.RevocationDocument;
 import io.murmur.sidecar.api.DecisionDocuments.TrailDocument;
 import io.murmur.sidecar.api.DecisionDocuments.VotersDocument;
+import io.murmur.sidecar.node.Node;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** What the API does about decisions. */
-record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) {
-    /** @param writing why a write may be refused */
-    List<Route> all(ProblemKind... writing) {
-        return Stream.of(ofQuestions(writing), ofVoters(writing))
-                .flatMap(List::stream)
-                .toList();
+public record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) implements Feature {
+    public static DecisionRoutes of(Node node, Entries entries) {
+        return new DecisionRoutes(new Polls(node, entries), new Voters(node, entries), new Revocations(node, entries));
     }
 
-    private List<Route> ofQuestions(ProblemKind... writing) {
+    @Override
+    public List<Route> routes() {
+        return Stream.of(ofQuestions(), ofVoters()).flatMap(List::stream).toList();
+    }
+
+    private List<Route> ofQuestions() {
         return List.of(
                 Route.get("/v1/questions", request -> ApiResponse.json(200, polls.list()))
                         .does("Lists the open questions, the last results, and the voters.")
@@ -51,7 +55,7 @@ record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) {
                         .does("Asks the voters a question.")
                         .reads(AskDocument.class)
                         .tells(201, "application/json", QuestionDocument.class)
-                        .refuses(writing)
+                        .refuses(WRITING)
                         .refuses(NO_AUTHORITY, NO_VOTERS, QUESTIONS),
                 Route.get(
                                 "/v1/questions/{question}",
@@ -66,7 +70,7 @@ record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) {
                                 request -> ApiResponse.json(200, polls.cancel(id(request), request.creation())))
                         .does("Takes back a question that this agent asked. The voters agree on that too.")
                         .tells(QuestionDocument.class)
-                        .refuses(writing)
+                        .refuses(WRITING)
                         .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, KEY_OWNER, CLOSED),
                 Route.put(
                                 "/v1/questions/{question}/answer",
@@ -84,7 +88,7 @@ record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) {
                         .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND));
     }
 
-    private List<Route> ofVoters(ProblemKind... writing) {
+    private List<Route> ofVoters() {
         return List.of(
                 Route.get("/v1/voters", request -> ApiResponse.json(200, voters.list()))
                         .does("Lists the voters, and what became of their votes.")
@@ -105,7 +109,7 @@ record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) {
                         .does("Tells the swarm its voters. The body is the file that `murmur ca found` makes.")
                         .readsBytes()
                         .tells(EpochDocument.class)
-                        .refuses(writing)
+                        .refuses(WRITING)
                         .refuses(NO_AUTHORITY, FORGED, FOUNDED),
                 Route.post(
                                 "/v1/revocations",
@@ -116,7 +120,7 @@ record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) {
                                         + " makes.")
                         .readsBytes()
                         .tells(RevocationDocument.class)
-                        .refuses(writing)
+                        .refuses(WRITING)
                         .refuses(NO_AUTHORITY, FORGED));
     }
 

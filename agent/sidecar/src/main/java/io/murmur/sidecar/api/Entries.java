@@ -19,10 +19,10 @@ import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.api.Documents.ConvergenceDocument;
-import io.murmur.sidecar.api.Documents.EntriesDocument;
-import io.murmur.sidecar.api.Documents.EntryDocument;
-import io.murmur.sidecar.api.Documents.ProofDocument;
+import io.murmur.sidecar.api.EntryDocuments.ConvergenceDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntriesDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.api.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
@@ -40,7 +40,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes entries, and proves them. A call may take a while and belongs on a virtual thread. */
-final class Entries {
+public final class Entries {
     private static final long PATIENCE_SECONDS = 5;
     private static final long SECOND = 1_000_000_000;
     private static final long PAGE_BYTES_MAX = 8 << 20;
@@ -53,7 +53,7 @@ final class Entries {
     /** Names a proof: each has one root and one place. */
     private record ProofKey(Hash root, Hash place) {}
 
-    Entries(Node node) {
+    public Entries(Node node) {
         this.node = node;
         this.limits = node.config().settings().limits();
         this.pageBytesMax =

@@ -3,7 +3,7 @@ package io.murmur.sidecar.api;
 import io.murmur.config.Span;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import io.murmur.sidecar.api.Documents.EntryDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.node.Node;
 
 /** Answers requests to read, write or delete the entry of one key, with their conditions. */

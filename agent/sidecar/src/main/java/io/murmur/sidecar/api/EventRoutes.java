@@ -5,6 +5,7 @@ import static io.murmur.sidecar.api.Parameter.SINCE;
 import static io.murmur.sidecar.api.ProblemKind.EVENTS;
 import static io.murmur.sidecar.api.ProblemKind.UNCOUNTED;
 import static io.murmur.sidecar.api.ProblemKind.WATCHERS;
+import static io.murmur.sidecar.api.ProblemKind.WRITING;
 
 import io.murmur.protocol.event.EventInbox;
 import io.murmur.protocol.event.SwarmEvent;
@@ -12,6 +13,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.sidecar.api.EventDocuments.EventDocument;
 import io.murmur.sidecar.api.EventDocuments.QueryDocument;
 import io.murmur.sidecar.api.Route.Event;
+import io.murmur.sidecar.api.WatchDocuments.ResetDocument;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.TagRule;
 import java.util.List;
@@ -22,32 +24,32 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inbox tells which events are for this agent
  */
-record EventRoutes(Posting posting, Asking asking, EventInbox inbox, Watches watches) {
+public record EventRoutes(Posting posting, Asking asking, EventInbox inbox, Watches watches) implements Feature {
     private static final Parameter NAME = Parameter.query("name", "Only events with this name.");
 
-    static EventRoutes of(Node node, Entries entries, Counts counts, Watches watches, TagRule tags) {
+    public static EventRoutes of(Node node, Entries entries, Counts counts, Watches watches, TagRule tags) {
         Posting posting = new Posting(node, entries);
         return new EventRoutes(posting, new Asking(node, posting, counts, tags), tags.inbox(node), watches);
     }
 
-    /** @param writing why a write may be refused */
-    List<Route> all(ProblemKind... writing) {
+    @Override
+    public List<Route> routes() {
         return List.of(
                 Route.post("/v1/events/{name}", posting::send)
                         .does("Tells an event to the agents that run. The body is its payload, up to 512 bytes.")
-                        .takes(Posting.ZONE, TagRoutes.WHERE)
+                        .takes(TagRoutes.ZONE, TagRoutes.WHERE)
                         .readsBytes()
                         .tells(EventDocument.class)
-                        .refuses(writing)
+                        .refuses(WRITING)
                         .refuses(EVENTS),
                 Route.post("/v1/queries/{name}", asking::ask)
                         .does(
                                 "Asks the agents that run, and gathers their answers. The body is what is sent with it, up to"
                                         + " 512 bytes.")
-                        .takes(Posting.ZONE, TagRoutes.WHERE, Asking.WITHIN)
+                        .takes(TagRoutes.ZONE, TagRoutes.WHERE, Asking.WITHIN)
                         .readsBytes()
                         .tells(QueryDocument.class)
-                        .refuses(writing)
+                        .refuses(WRITING)
                         .refuses(EVENTS, UNCOUNTED),
                 Route.get("/v1/events", this::watch)
                         .does("Follows the events for this agent, as server-sent events.")
@@ -58,7 +60,7 @@ record EventRoutes(Posting posting, Asking asking, EventInbox inbox, Watches wat
                                 new Event(
                                         "reset",
                                         "The position asked for is forgotten, and events may be missing.",
-                                        Documents.ResetDocument.class))
+                                        ResetDocument.class))
                         .refuses(WATCHERS));
     }
 

@@ -2,32 +2,31 @@ package io.murmur.sidecar.api;
 
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.sidecar.access.AccessRole;
-import io.murmur.sidecar.api.Documents.HealthDocument;
-import io.murmur.sidecar.api.Documents.TroubleDocument;
+import io.murmur.sidecar.api.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.api.HealthDocuments.TroubleDocument;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
 import java.util.List;
 
 /** Answers requests for the agent's health. A person gets exact hashes; a supervisor gets an answer at once. */
-final class Health {
-    static final String PATH = "/v1/health";
+public final class Health {
 
     private final Node node;
     private final StateHashes hashes;
 
-    Health(Node node) {
+    public Health(Node node) {
         this.node = node;
         this.hashes = new StateHashes(node);
     }
 
-    /** @param exact whether {@link #PATH} itself waits for the current hashes; the paths for supervisors never do */
-    List<Route> routes(boolean exact) {
+    /** @param exact whether {@code /v1/health} itself waits for the current hashes; the paths for supervisors never do */
+    public List<Route> routes(boolean exact) {
         return List.of(
-                route(PATH, request -> exact ? now() : soon(false))
+                route(Route.HEALTH, request -> exact ? now() : soon(false))
                         .does("Shows how the agent is: 200 if it is ready, or else 503."),
-                route(PATH + "/ready", request -> soon(false))
+                route(Route.HEALTH + "/ready", request -> soon(false))
                         .does("Does the same without waiting: the hashes may be a moment old."),
-                route(PATH + "/live", request -> soon(true))
+                route(Route.HEALTH + "/live", request -> soon(true))
                         .does("Shows the same, and answers 200 as long as the agent has not left."));
     }
 

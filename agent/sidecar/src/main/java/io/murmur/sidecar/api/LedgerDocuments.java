@@ -6,7 +6,7 @@ import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerValue;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.api.Documents.ProofDocument;
+import io.murmur.sidecar.api.EntryDocuments.ProofDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

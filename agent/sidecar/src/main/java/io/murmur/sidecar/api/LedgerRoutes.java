@@ -1,6 +1,5 @@
 package io.murmur.sidecar.api;
 
-import io.murmur.sidecar.api.Documents.ResetDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeysDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerProofDocument;
@@ -11,6 +10,7 @@ import io.murmur.sidecar.api.LockDocuments.LockDocument;
 import io.murmur.sidecar.api.LockDocuments.PermitDocument;
 import io.murmur.sidecar.api.LockDocuments.SessionDocument;
 import io.murmur.sidecar.api.LockDocuments.SessionsDocument;
+import io.murmur.sidecar.api.WatchDocuments.ResetDocument;
 import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.sidecar.node.Node;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param host null at an agent without the ledger
  */
-record LedgerRoutes(Node node, @Nullable LedgerHost host) {
+public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feature {
     static final Parameter DEADLINE =
             Parameter.query("deadline", "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`.");
     static final Parameter PREFIX = Parameter.query("prefix", "Only keys of the ledger that begin with this text.");
@@ -61,10 +61,25 @@ record LedgerRoutes(Node node, @Nullable LedgerHost host) {
         ProblemKind.FULL
     };
 
-    List<Route> all() {
+    @Override
+    public List<Route> routes() {
         return Stream.of(ofOneKey(), ofManyKeys(), new BackupRoutes(node, host).all(), ofSessions(), ofLocks())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    @Override
+    public void tick() {
+        if (host != null) {
+            host.look();
+        }
+    }
+
+    @Override
+    public void close() {
+        if (host != null) {
+            host.close();
+        }
     }
 
     private List<Route> ofOneKey() {

@@ -2,8 +2,8 @@ package io.murmur.sidecar.api;
 
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerWatch;
-import io.murmur.sidecar.api.Documents.ResetDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
+import io.murmur.sidecar.api.WatchDocuments.ResetDocument;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.util.List;

@@ -6,18 +6,23 @@ import static io.murmur.sidecar.api.ProblemKind.CUT;
 import static io.murmur.sidecar.api.ProblemKind.KEY_FILE;
 import static io.murmur.sidecar.api.ProblemKind.NOT_FOUND;
 
+import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.access.AccessRole;
+import io.murmur.sidecar.api.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.api.OperationDocuments.KeysDocument;
 import io.murmur.sidecar.api.OperationDocuments.ReloadDocument;
+import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.operation.OperationException;
 import io.murmur.sidecar.operation.Operations;
+import io.murmur.sidecar.transport.Addresses;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the API does for operators. */
-record OperationRoutes(Operations operations) {
+public record OperationRoutes(Node node, Operations operations, String version) implements Feature {
     /** A step of a change of keys. Returns the number of the key, or null if nothing changes. */
     @FunctionalInterface
     private interface Step {
@@ -25,7 +30,35 @@ record OperationRoutes(Operations operations) {
         Integer take() throws OperationException;
     }
 
-    List<Route> all() {
+    @Override
+    public List<Route> routes() {
+        Route version = Route.get("/v1/version", request -> showVersion())
+                .does("Shows the agent that answers, and its version.")
+                .tells(VersionDocument.class);
+        return Stream.of(ofKeys(), List.of(version), new Health(node).routes(true))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public void tick() {
+        operations.keys().look();
+    }
+
+    private ApiResponse showVersion() {
+        Member self = node.self();
+        return ApiResponse.json(
+                200,
+                new VersionDocument(
+                        version,
+                        Documents.hex(self.id()),
+                        self.name(),
+                        Addresses.text(self.address()),
+                        self.incarnation(),
+                        node.writer().hex()));
+    }
+
+    private List<Route> ofKeys() {
         return List.of(
                 Route.post("/v1/reload", request -> reload())
                         .needs(AccessRole.ADMIN)

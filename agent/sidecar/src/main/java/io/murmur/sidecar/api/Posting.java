@@ -6,7 +6,6 @@ import io.murmur.protocol.event.EventRing;
 import io.murmur.protocol.event.Inquiry;
 import io.murmur.protocol.event.SwarmEvent;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
@@ -22,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends events in the agent's name. */
 final class Posting {
-    static final Parameter ZONE =
-            Parameter.query("zone", "Only agents of this zone, and of those within it, such as `eu-west/1a`.");
-
     private final Node node;
     private final Entries entries;
     private final long restMillis;
@@ -44,7 +40,7 @@ final class Posting {
 
     /** Sends an event. */
     ApiResponse send(ApiRequest request) throws Refused {
-        SwarmEvent event = event(request, audience(request), null);
+        SwarmEvent event = event(request, TagRoutes.audience(request), null);
         Entry sent = send(event, request.creation());
         return ApiResponse.json(200, EventDocument.of(event, sent, 0)).wrote(sent);
     }
@@ -71,21 +67,6 @@ final class Posting {
                             + " bytes; write a longer text under a key, and name the key here"));
         }
         return new SwarmEvent(name, Bytes.of(request.body()), audience, inquiry);
-    }
-
-    /** Returns the agents that a request is for. */
-    static Audience audience(ApiRequest request) throws Refused {
-        String zone = request.text(ZONE);
-        if (zone != null && (zone.isEmpty() || !Zone.isOne(zone))) {
-            throw new Refused(Problem.badRequest("zone must be labels between slashes, such as eu-west/1a"));
-        }
-        var _ = TagRoutes.where(request); // throws if a condition makes no sense
-        String where = String.join(",", request.all(TagRoutes.WHERE));
-        if (where.getBytes(StandardCharsets.UTF_8).length > Audience.WHERE_BYTES_MAX) {
-            throw new Refused(Problem.badRequest(
-                    "the conditions on tags have up to " + Audience.WHERE_BYTES_MAX + " bytes together"));
-        }
-        return new Audience(zone == null ? Zone.NONE : new Zone(zone), where);
     }
 
     /** Writes one event after another, since each needs a place of its own. */

@@ -102,6 +102,11 @@ enum ProblemKind {
             INTERNAL,
             VERSION));
 
+    /** The reasons to reject a write. */
+    static final ProblemKind[] WRITING = {
+        KEY_SIZE, VALUE_SIZE, PRECONDITION, BUSY, CLOCK, IDENTITY, LEAVING, NOT_RUNNING, COPIES, FULL, NOT_SAVED
+    };
+
     final int status;
     /** What is wrong, for the problem document. */
     final String title;

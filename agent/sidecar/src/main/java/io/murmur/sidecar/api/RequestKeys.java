@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  * Finds the key that a request is about. It is what the path says, unless the request names the only writers of the key: then
  * the path has a name, and the key consists of both.
  */
-final class RequestKeys {
+public final class RequestKeys {
     private static final String SELF = "self";
 
     private final Node node;
     private final Identities identities;
     private final int keyBytesMax;
 
-    RequestKeys(Node node) {
+    public RequestKeys(Node node) {
         this.node = node;
         this.identities = new Identities(node);
         this.keyBytesMax = node.config().settings().limits().keyBytesMax();

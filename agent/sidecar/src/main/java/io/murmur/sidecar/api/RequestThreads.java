@@ -30,7 +30,7 @@ final class RequestThreads implements AutoCloseable {
     }
 
     void execute(ApiRequest request, Runnable task) {
-        (request.path().startsWith(Health.PATH) ? health : others).execute(task);
+        (request.path().startsWith(Route.HEALTH) ? health : others).execute(task);
     }
 
     /** Waits a moment for current requests. They are not interrupted, because one may be reading the agent's store. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param events the events of a watch
  * @param problems the reasons to refuse, besides those that every route has
  */
-record Route(
+public record Route(
         String method,
         String path,
         AccessRole role,
@@ -33,6 +33,9 @@ record Route(
         List<Event> events,
         Set<ProblemKind> problems,
         Handler handler) {
+
+    /** Requests below this path run on threads of their own. */
+    static final String HEALTH = "/v1/health";
     /** Answers a request. Runs on a virtual thread, so it may take a while. */
     @FunctionalInterface
     interface Handler {

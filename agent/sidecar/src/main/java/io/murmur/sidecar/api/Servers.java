@@ -2,9 +2,7 @@ package io.murmur.sidecar.api;
 
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
-import io.murmur.sidecar.ledger.LedgerHost;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.operation.Operations;
 import io.murmur.telemetry.RequestSignals;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -33,25 +31,21 @@ public final class Servers implements AutoCloseable {
     /**
      * Starts the servers.
      *
-     * @param ledger null at an agent without the ledger
+     * @param routes the whole API
+     * @param healthRoutes what {@code api.health} serves
      * @param signals watches the requests; null where the agent tells nobody
      * @throws IllegalArgumentException if the API would be exposed without being meant to, an address is taken, or a file that
      *     says who may use it has a fault
      * @throws UnknownHostException if an address to bind is not known
      */
     public static Servers start(
-            Node node,
-            Feed feed,
-            Operations operations,
-            @Nullable LedgerHost ledger,
-            String version,
-            @Nullable RequestSignals signals)
+            Node node, List<Route> routes, List<Route> healthRoutes, @Nullable RequestSignals signals)
             throws UnknownHostException, InterruptedException {
         Config.Api wanted = node.config().api();
         Servers servers = new Servers(wanted, Access.of(wanted, node.troubles()), signals);
         boolean begun = false;
         try {
-            servers.begin(node, feed, operations, ledger, version);
+            servers.begin(node, routes, healthRoutes);
             begun = true;
             return servers;
         } finally {
@@ -61,25 +55,25 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    private void begin(Node node, Feed feed, Operations operations, @Nullable LedgerHost ledger, String version)
+    private void begin(Node node, List<Route> routes, List<Route> healthRoutes)
             throws UnknownHostException, InterruptedException {
         if (!wanted.health().isEmpty()) {
-            RouteTable routes = new RouteTable(new Health(node).routes(false));
-            health = listen("api.health", HostPort.parse(wanted.health()), service(routes, guard(node), Access.OPEN));
+            RouteTable table = new RouteTable(healthRoutes);
+            health = listen("api.health", HostPort.parse(wanted.health()), service(table, guard(node), Access.OPEN));
         }
         if (!wanted.enabled() && wanted.socket().isEmpty()) {
             return;
         }
-        RouteTable routes = new Routes(node, feed, operations, version).table(ledger);
+        RouteTable table = new RouteTable(routes, true);
         if (wanted.enabled()) {
             refuseExposed(wanted.bind().resolve());
-            api = listen("api.bind", wanted.bind(), service(routes, guard(node), access));
+            api = listen("api.bind", wanted.bind(), service(table, guard(node), access));
         }
         if (!wanted.socket().isEmpty()) {
             // no name can lead a page to a file
             RequestGuard guard = new RequestGuard(wanted.bodyMax().intBytes(), true, List::of);
             socket = SocketServer.start(
-                    Path.of(wanted.socket()), wanted.socketUsers(), service(routes, guard, access.bySocket()));
+                    Path.of(wanted.socket()), wanted.socketUsers(), service(table, guard, access.bySocket()));
         }
     }
 

@@ -5,6 +5,7 @@ import static io.murmur.sidecar.api.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.api.ProblemKind.REACH;
 import static io.murmur.sidecar.api.ProblemKind.SERVICES;
 import static io.murmur.sidecar.api.ProblemKind.WATCHERS;
+import static io.murmur.sidecar.api.ProblemKind.WRITING;
 
 import io.murmur.config.ConfigException;
 import io.murmur.config.EncodingException;
@@ -35,7 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** What the API does with services. */
-record ServiceRoutes(Node node, Services services, Entries entries) {
+public record ServiceRoutes(Node node, Services services, Entries entries) implements Feature {
     private static final int ALL = 10_000;
     private static final Search EVERYTHING = new Search(List.of(), true, false, ALL);
 
@@ -58,8 +59,8 @@ record ServiceRoutes(Node node, Services services, Entries entries) {
             Text.ANY,
             null);
 
-    /** @param writing the reasons to refuse a write */
-    List<Route> all(ProblemKind... writing) {
+    @Override
+    public List<Route> routes() {
         return List.of(
                 Route.get("/v1/services", request -> list())
                         .does("Lists the services of the swarm.")
@@ -80,13 +81,13 @@ record ServiceRoutes(Node node, Services services, Entries entries) {
                         .does("Registers a service beside this agent, or replaces it.")
                         .reads(RegistrationDocument.class)
                         .tells(InstanceDocument.class)
-                        .refuses(writing)
+                        .refuses(WRITING)
                         .refuses(REACH, FILE, SERVICES),
                 Route.delete("/v1/services/{service}", this::deregister)
                         .does("Takes a service back.")
                         .takes(ID)
                         .tells(204, "", null)
-                        .refuses(writing)
+                        .refuses(WRITING)
                         .refuses(NOT_FOUND, FILE),
                 Route.post("/v1/services/{service}/beat", this::beat)
                         .does("Says that a service with a `ttl` is alive.")

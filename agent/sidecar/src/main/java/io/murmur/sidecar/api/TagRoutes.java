@@ -1,7 +1,11 @@
 package io.murmur.sidecar.api;
 
+import static io.murmur.sidecar.api.ProblemKind.WRITING;
+
 import io.murmur.config.Tags;
 import io.murmur.config.TextFile;
+import io.murmur.protocol.event.Audience;
+import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.api.ServiceDocuments.TagsDocument;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.Where;
@@ -10,7 +14,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** What the API does with the agent's tags. */
-record TagRoutes(Services services, Entries entries) {
+public record TagRoutes(Services services, Entries entries) implements Feature {
+    static final Parameter ZONE =
+            Parameter.query("zone", "Only agents of this zone, and of those within it, such as `eu-west/1a`.");
     static final Parameter WHERE = new Parameter(
             "where",
             false,
@@ -18,8 +24,8 @@ record TagRoutes(Services services, Entries entries) {
             Parameter.Text.ANY,
             null);
 
-    /** @param writing the reasons to refuse a write */
-    List<Route> all(ProblemKind... writing) {
+    @Override
+    public List<Route> routes() {
         return List.of(
                 Route.get("/v1/tags", request -> document())
                         .does("Shows the tags of this agent.")
@@ -34,14 +40,14 @@ record TagRoutes(Services services, Entries entries) {
                                 "Gives this agent a tag, until it starts again or reads other ones. The body is its value.")
                         .readsBytes()
                         .tells(TagsDocument.class)
-                        .refuses(writing),
+                        .refuses(WRITING),
                 Route.delete("/v1/tags/{tag}", request -> {
                             String name = text(request.key());
                             return change(tags -> tags.without(name));
                         })
                         .does("Takes a tag from this agent.")
                         .tells(TagsDocument.class)
-                        .refuses(writing));
+                        .refuses(WRITING));
     }
 
     /** Returns the conditions of a request on tags. */
@@ -53,6 +59,21 @@ record TagRoutes(Services services, Entries entries) {
         } catch (IllegalArgumentException e) {
             throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
         }
+    }
+
+    /** Returns the agents that a request is for. */
+    static Audience audience(ApiRequest request) throws Refused {
+        String zone = request.text(ZONE);
+        if (zone != null && (zone.isEmpty() || !Zone.isOne(zone))) {
+            throw new Refused(Problem.badRequest("zone must be labels between slashes, such as eu-west/1a"));
+        }
+        var _ = where(request); // throws if a condition makes no sense
+        String where = String.join(",", request.all(WHERE));
+        if (where.getBytes(StandardCharsets.UTF_8).length > Audience.WHERE_BYTES_MAX) {
+            throw new Refused(Problem.badRequest(
+                    "the conditions on tags have up to " + Audience.WHERE_BYTES_MAX + " bytes together"));
+        }
+        return new Audience(zone == null ? Zone.NONE : new Zone(zone), where);
     }
 
     private static String text(byte[] bytes) {

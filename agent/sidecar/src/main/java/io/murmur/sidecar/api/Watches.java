@@ -1,30 +1,49 @@
 package io.murmur.sidecar.api;
 
+import static io.murmur.sidecar.api.Parameter.INTERNAL;
+import static io.murmur.sidecar.api.Parameter.LAST_EVENT_ID;
+import static io.murmur.sidecar.api.Parameter.OF;
+import static io.murmur.sidecar.api.Parameter.PREFIX;
+import static io.murmur.sidecar.api.Parameter.SCOPE;
+import static io.murmur.sidecar.api.Parameter.SINCE;
+import static io.murmur.sidecar.api.Parameter.WRITERS;
+import static io.murmur.sidecar.api.ProblemKind.NOT_FOUND;
+import static io.murmur.sidecar.api.ProblemKind.WATCHERS;
+
 import io.murmur.protocol.ending.KeyEnds;
 import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.api.Route.Event;
 import io.murmur.sidecar.api.Watch.Wanted;
+import io.murmur.sidecar.api.WatchDocuments.ChangeDocument;
+import io.murmur.sidecar.api.WatchDocuments.ResetDocument;
 import io.murmur.sidecar.node.Node;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Answers requests to watch changes. */
-final class Watches {
+public final class Watches implements Feature {
     private final Node node;
     private final Feed feed;
-    private final Trees trees;
     private final RequestKeys keys;
     private final long heartbeatNanos;
 
-    Watches(Node node, Feed feed, Trees trees, RequestKeys keys) {
+    public Watches(Node node, Feed feed, RequestKeys keys) {
         this.node = node;
         this.feed = feed;
-        this.trees = trees;
         this.keys = keys;
         this.heartbeatNanos = node.config().api().heartbeat().nanos();
     }
 
-    /** Watches entries, members, or both. */
-    ApiResponse changes(ApiRequest request) throws Refused {
-        return follow(request, "change", wanted(request));
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.get("/v1/watch", request -> follow(request, "change", wanted(request)))
+                .does("Follows changes of entries and members, as server-sent events.")
+                .takes(SCOPE, WRITERS, PREFIX, OF, INTERNAL, SINCE, LAST_EVENT_ID)
+                .tells(
+                        new Event("ready", "The watch has begun.", null),
+                        new Event("change", "An entry or a member has changed.", ChangeDocument.class),
+                        new Event("reset", "Changes were missed: read everything anew.", ResetDocument.class))
+                .refuses(WATCHERS, NOT_FOUND));
     }
 
     /** Watches what a selection says. */
@@ -49,15 +68,5 @@ final class Watches {
             case "all" -> new Wanted(scope, true, begins, internal, self, ends);
             default -> new Wanted(scope, false, begins, internal, self, ends);
         };
-    }
-
-    /** Watches the leader of the agent's group. */
-    ApiResponse leader(ApiRequest request) throws Refused {
-        trees.leadership(); // throws in a flat swarm, which has no leader
-        return ApiResponse.stream(channel -> {
-            LeaderWatch watch = new LeaderWatch(node, trees, new EventStream(channel));
-            watch.begin(heartbeatNanos);
-            return watch;
-        });
     }
 }

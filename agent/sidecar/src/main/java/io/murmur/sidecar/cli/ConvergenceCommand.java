@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.sidecar.api.Documents.ConvergenceDocument;
+import io.murmur.sidecar.api.EntryDocuments.ConvergenceDocument;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

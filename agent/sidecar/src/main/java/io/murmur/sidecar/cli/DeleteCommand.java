@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli;
 
 import io.murmur.sidecar.api.BatchDocuments.DeletedDocument;
-import io.murmur.sidecar.api.Documents.EntryDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.api.Json;
 import java.util.List;
 import java.util.Map;

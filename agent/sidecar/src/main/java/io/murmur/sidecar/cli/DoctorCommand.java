@@ -2,10 +2,10 @@ package io.murmur.sidecar.cli;
 
 import io.murmur.config.ConfigException;
 import io.murmur.config.ConfigReader;
-import io.murmur.sidecar.api.Documents.HealthDocument;
-import io.murmur.sidecar.api.Documents.MembersDocument;
-import io.murmur.sidecar.api.Documents.VersionDocument;
+import io.murmur.sidecar.api.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.api.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.api.Json;
+import io.murmur.sidecar.api.MemberDocuments.MembersDocument;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.sidecar.api.Documents.MemberDocument;
-import io.murmur.sidecar.api.Documents.MembersDocument;
 import io.murmur.sidecar.api.Json;
+import io.murmur.sidecar.api.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.api.MemberDocuments.MembersDocument;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;

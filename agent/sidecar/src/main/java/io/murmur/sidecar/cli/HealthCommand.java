@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.sidecar.api.Documents.HealthDocument;
+import io.murmur.sidecar.api.HealthDocuments.HealthDocument;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 

@@ -2,7 +2,7 @@ package io.murmur.sidecar.cli;
 
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Writer;
-import io.murmur.sidecar.api.Documents.ProofDocument;
+import io.murmur.sidecar.api.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerProofDocument;
 import io.murmur.sidecar.ledger.LedgerProofCheck;

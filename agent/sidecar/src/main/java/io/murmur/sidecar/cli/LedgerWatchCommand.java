@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli;
 
 import io.murmur.config.Span;
-import io.murmur.sidecar.api.Documents.ResetDocument;
 import io.murmur.sidecar.api.Json;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
+import io.murmur.sidecar.api.WatchDocuments.ResetDocument;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

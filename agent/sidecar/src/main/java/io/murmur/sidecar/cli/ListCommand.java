@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli;
 
 import io.murmur.config.ControlCharacters;
-import io.murmur.sidecar.api.Documents.EntriesDocument;
-import io.murmur.sidecar.api.Documents.EntryDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntriesDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntryDocument;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.sidecar.api.Documents.MemberDocument;
-import io.murmur.sidecar.api.Documents.MembersDocument;
+import io.murmur.sidecar.api.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.api.MemberDocuments.MembersDocument;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.sidecar.api.Documents.EntryDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntryDocument;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.sidecar.api.Documents.VersionDocument;
+import io.murmur.sidecar.api.HealthDocuments.VersionDocument;
 import io.murmur.telemetry.Build;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.sidecar.api.Documents.ChangeDocument;
-import io.murmur.sidecar.api.Documents.EntryDocument;
-import io.murmur.sidecar.api.Documents.MemberDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.api.Json;
+import io.murmur.sidecar.api.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.api.WatchDocuments.ChangeDocument;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

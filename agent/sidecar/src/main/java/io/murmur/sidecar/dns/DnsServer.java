@@ -4,6 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
 import io.murmur.schema.MurmurAttributes.DnsOutcome;
+import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.transport.EventLoops;
@@ -29,7 +30,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Answers questions of DNS about the swarm, by datagrams and by connections, on a thread of its own. */
-public final class DnsServer implements AutoCloseable {
+public final class DnsServer implements Feature {
     /** A longer question is cut, and then makes no sense. */
     private static final int QUESTION_BYTES_MAX = 1_536;
     /** Questions that one system call may fetch. */

@@ -3,29 +3,20 @@ package io.murmur.sidecar.operation;
 import io.murmur.config.Config;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.service.Catalogue;
-import io.murmur.sidecar.service.Services;
 import java.util.function.Consumer;
 
 /** All that an operator changes at a running agent. */
-public record Operations(Reload reload, SwarmKeys keys, Services services) {
+public record Operations(Reload reload, SwarmKeys keys) {
     /**
      * Begins to serve an agent.
      *
      * @param ring the keys that the agent has started with
      * @param entries watches the agent since its start
-     * @param catalogue watches it as well
      * @param check throws an {@link IllegalArgumentException} if an agent with the configuration could not start here
      */
     public static Operations of(
-            Node node,
-            Keyring ring,
-            ConfigSource source,
-            KeyEntries entries,
-            Catalogue catalogue,
-            Consumer<Config> check) {
+            Node node, Keyring ring, ConfigSource source, KeyEntries entries, Consumer<Config> check) {
         LiveKeys live = new LiveKeys(node, ring);
-        return new Operations(
-                new Reload(source, live, check), new SwarmKeys(source, live, entries), new Services(node, catalogue));
+        return new Operations(new Reload(source, live, check), new SwarmKeys(source, live, entries));
     }
 }

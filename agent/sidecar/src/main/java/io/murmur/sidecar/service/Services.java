@@ -10,6 +10,7 @@ import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
+import io.murmur.sidecar.api.Feature;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.ServiceRefusal.Reason;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The services and tags of a swarm, as one agent knows them, and those of the agent itself. What an agent tells is left out while
  * that agent is dead or has left. For any thread.
  */
-public final class Services implements AutoCloseable {
+public final class Services implements Feature {
     /** The service by which Prometheus finds the agents. */
     public static final String AGENTS = "murmur-agent";
 
@@ -196,7 +197,8 @@ public final class Services implements AutoCloseable {
     }
 
     /** Does what the configuration says now, and what could not be done before. To be called again and again, by one thread. */
-    public void look() {
+    @Override
+    public void tick() {
         Config now = node.config();
         if (!now.equals(followed)) {
             follow(followed, now);
@@ -212,6 +214,7 @@ public final class Services implements AutoCloseable {
     }
 
     /** Prepares for the agent's leaving. In a tree only its own group sees that it leaves, so it tells the others itself. */
+    @Override
     public void leave() {
         if (node.config().hierarchical()) {
             own.farewell();

@@ -14,11 +14,13 @@ import com.sun.source.util.TreePathScanner;
 import io.murmur.protocol.manual.Page;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -26,30 +28,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The Javadoc of the API's documents: what the manual says of their fields is read from there. */
 final class Comments {
-    private static final Path FOLDER = Page.root().resolve("agent/sidecar/src/main/java/io/murmur/sidecar/api");
-    private static final List<Path> SOURCES = List.of(
-            FOLDER.resolve("Documents.java"),
-            FOLDER.resolve("BatchDocuments.java"),
-            FOLDER.resolve("LedgerDocuments.java"),
-            FOLDER.resolve("BackupDocuments.java"),
-            FOLDER.resolve("LockDocuments.java"),
-            FOLDER.resolve("TreeDocuments.java"),
-            FOLDER.resolve("DecisionDocuments.java"),
-            FOLDER.resolve("ChoiceDocuments.java"),
-            FOLDER.resolve("EventDocuments.java"),
-            FOLDER.resolve("OperationDocuments.java"),
-            FOLDER.resolve("NetworkDocuments.java"),
-            FOLDER.resolve("PatternDocuments.java"),
-            FOLDER.resolve("ServiceDocuments.java"),
-            FOLDER.resolve("Problem.java"));
+    private static final Path SOURCES = Page.root().resolve("agent/sidecar/src/main/java");
 
     private final Map<String, DocCommentTree> byType = new HashMap<>();
 
     Comments() {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            JavacTask task = (JavacTask)
-                    compiler.getTask(null, files, null, List.of(), null, files.getJavaFileObjectsFromPaths(SOURCES));
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
+                Stream<Path> documents =
+                        Files.walk(SOURCES).filter(path -> path.toString().matches(".*(Documents|Problem)\\.java"))) {
+            JavacTask task = (JavacTask) compiler.getTask(
+                    null, files, null, List.of(), null, files.getJavaFileObjectsFromPaths(documents.toList()));
             DocTrees trees = DocTrees.instance(task);
             for (CompilationUnitTree unit : task.parse()) {
                 new Reader(trees).scan(unit, null);

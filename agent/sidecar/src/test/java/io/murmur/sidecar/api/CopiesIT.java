@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
-import io.murmur.sidecar.api.Documents.EntryDocument;
-import io.murmur.sidecar.api.Documents.MembersDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.api.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.run.Eventually;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
-import io.murmur.sidecar.api.Documents.EntriesDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.security.SecureRandom;

@@ -1,15 +1,14 @@
 package io.murmur.sidecar.api;
 
-import io.murmur.config.Sockets;
+import io.murmur.config.Config;
+import io.murmur.config.ConfigReader;
 import io.murmur.protocol.manual.Page;
-import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.node.Party;
-import io.murmur.sidecar.operation.ConfigSource;
-import io.murmur.sidecar.operation.KeyEntries;
-import io.murmur.sidecar.operation.Operations;
-import io.murmur.sidecar.service.Catalogue;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -19,14 +18,11 @@ class HttpApiPageTest {
 
     @BeforeAll
     static void readTheTable() throws Exception {
-        try (Party party = new Party(Sockets.NIO)) {
-            Node node = party.join();
-            ConfigSource source = ConfigSource.of(node.config(), party.keyring());
-            Operations operations =
-                    Operations.of(node, party.keyring(), source, new KeyEntries(), new Catalogue(), config -> {});
-            routes = new Routes(node, new Feed(1, 1, 1), operations, "test")
-                    .table(null)
-                    .routes();
+        Config config =
+                ConfigReader.read("test.yaml", "{agent: {bind: '127.0.0.1:0'}, api: {bind: '127.0.0.1:0'}}", Map.of());
+        Keyring keyring = Keyring.of("test", List.of(Keyring.generate(new SecureRandom())));
+        try (Sidecar sidecar = Sidecar.start(config, keyring, "test", List.of())) {
+            routes = sidecar.routes();
         }
     }
 

@@ -11,7 +11,7 @@ import io.murmur.ledger.api.LedgerMachine;
 import io.murmur.ledger.api.PartitionRecords;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.access.AccessRole;
-import io.murmur.sidecar.api.Documents.EntriesDocument;
+import io.murmur.sidecar.api.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerKeysDocument;
 import io.murmur.sidecar.api.LedgerDocuments.LedgerProofDocument;
@@ -218,7 +218,7 @@ public class LedgerApiIT {
 
     @Test
     void readingNeedsTheRoleReadBackupsAdminAndAllElseWrite() {
-        for (Route route : new LedgerRoutes(swarm.agent("ada").node(), null).all()) {
+        for (Route route : new LedgerRoutes(swarm.agent("ada").node(), null).routes()) {
             AccessRole usual = route.method().equals("GET") ? AccessRole.READ : AccessRole.WRITE;
             boolean administers = route.path().matches("/v1/ledger-(backups|restores|erasures).*");
             assertEquals(administers ? AccessRole.ADMIN : usual, route.role(), route.path());

@@ -67,7 +67,7 @@ class LeftoversIT {
                 Sidecar _ = start("flat", address(ada)); // an agent that is alone deletes nothing
                 Events events = Requests.to(ada).events("/v1/events", null)) {
             assertEquals("ready", events.next().name());
-            Services services = ada.operations().services();
+            Services services = ada.services();
             Sidecar ben = start("flat", address(ada));
             long id = ben.node().self().id();
             send(ben, "first");
@@ -86,7 +86,7 @@ class LeftoversIT {
     @Test
     void inATreeAServiceHasALeaseThatItsAgentRenews() throws Exception {
         try (Sidecar ada = start("hierarchical", "")) {
-            Services services = ada.operations().services();
+            Services services = ada.services();
             Entry first = assertInstanceOf(
                             Outcome.Written.class,
                             services.register(ServiceSpec.read("web", "{port: 80}"))

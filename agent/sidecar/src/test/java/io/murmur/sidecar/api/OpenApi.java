@@ -44,8 +44,8 @@ final class OpenApi {
 
     static String text(List<Route> routes) {
         try {
-            return "# " + Page.origin("the table in agent/sidecar/src/main/java/io/murmur/sidecar/api/Routes.java")
-                    + "\n" + yaml().writeValueAsString(new OpenApi(routes).document());
+            return "# " + Page.origin("the routes in agent/sidecar") + "\n"
+                    + yaml().writeValueAsString(new OpenApi(routes).document());
         } catch (JsonProcessingException e) {
             throw new AssertionError(e);
         }

@@ -3,7 +3,7 @@ package io.murmur.sidecar.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.murmur.sidecar.api.Documents.HealthDocument;
+import io.murmur.sidecar.api.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.run.Sidecar;
 import java.io.IOException;
 import java.net.InetSocketAddress;

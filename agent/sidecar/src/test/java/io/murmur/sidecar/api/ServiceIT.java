@@ -88,14 +88,14 @@ class ServiceIT {
             }
             return ApiResponse.json(200, List.of());
         });
-        Route health = Route.get(Health.PATH, question -> ApiResponse.json(200, List.of()));
+        Route health = Route.get(Route.HEALTH, question -> ApiResponse.json(200, List.of()));
         List<Wire> waiting = new ArrayList<>();
         try (Listener listener = listener(slow, health)) {
             for (int i = 0; i < busy; i++) {
                 waiting.add(ask(listener, "/slow"));
             }
             begun.await();
-            try (Wire wire = ask(listener, Health.PATH)) {
+            try (Wire wire = ask(listener, Route.HEALTH)) {
                 assertEquals(200, wire.reply().code());
             }
             assertTrue(spinning);

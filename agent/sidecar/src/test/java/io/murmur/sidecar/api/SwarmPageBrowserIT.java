@@ -59,7 +59,7 @@ class SwarmPageBrowserIT {
             browser.await(HEADLINE + " === 'This agent is alone in its swarm'");
 
             browser.await("document.querySelector('#keys tbody button')?.textContent === '<b>bold</b>'");
-            agent.operations().services().retag(tags -> tags.with("role", "db")).join();
+            agent.services().retag(tags -> tags.with("role", "db")).join();
             browser.await("document.querySelector('#members tbody')?.textContent.includes('role=db')");
 
             browser.look("document.getElementById('prefix').focus()");

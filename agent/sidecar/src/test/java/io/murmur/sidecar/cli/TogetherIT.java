@@ -52,10 +52,8 @@ class TogetherIT {
 
         Eventually.until(() -> SWARM.stream()
                 .allMatch(one -> SWARM.stream()
-                        .allMatch(other -> one.operations()
-                                        .services()
-                                        .condition(other.node().self().id())
-                                != null)));
+                        .allMatch(other ->
+                                one.services().condition(other.node().self().id()) != null)));
     }
 
     @AfterAll

@@ -199,7 +199,7 @@ class DnsServerIT {
 
     @Test
     void theNextAnswerShowsAChange() throws Exception {
-        Services services = sidecar.operations().services();
+        Services services = sidecar.services();
         services.register(ServiceSpec.read("db", "{port: 1}")).join();
         assertEquals(1, ask("db.service.murmur", A).answers());
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WithoutLedgerIT {
     private static final Pattern OF_LEDGER = Pattern.compile(
-            "^(io\\.murmur\\.(ledger|sidecar\\.ledger|telemetry\\.Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
+            "^(io\\.murmur\\.(ledger|sidecar\\.ledger\\.Ledger(Host|Cards|Gossip|Roots)|telemetry\\.Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
 
     @Test
     void anAgentWithoutTheLedgerLoadsNoneOfItsClasses(@TempDir Path folder) throws Exception {

@@ -82,9 +82,7 @@ class TreeServicesIT {
     }
 
     private static List<String> found(Sidecar by) {
-        return by.operations().services().find("web", ANY).stream()
-                .map(Instance::agent)
-                .toList();
+        return by.services().find("web", ANY).stream().map(Instance::agent).toList();
     }
 
     /** Two agents of different groups. */
@@ -103,10 +101,7 @@ class TreeServicesIT {
                 .findFirst()
                 .orElseThrow();
 
-        owner.operations()
-                .services()
-                .register(ServiceSpec.read("web", "{port: 80}"))
-                .get(30, TimeUnit.SECONDS);
+        owner.services().register(ServiceSpec.read("web", "{port: 80}")).get(30, TimeUnit.SECONDS);
         await(
                 "the service is found",
                 () -> found(seeker).equals(List.of(owner.node().self().name())));
@@ -135,7 +130,7 @@ class TreeServicesIT {
         Apart two = register(Comparator.naturalOrder());
         Set<Long> versions = new HashSet<>();
         await("four signs of life", () -> {
-            List<Instance> found = two.seeker.operations().services().find("web", ANY);
+            List<Instance> found = two.seeker.services().find("web", ANY);
             assertEquals(1, found.size());
             versions.add(found.getFirst().version());
             return versions.size() > 4;
