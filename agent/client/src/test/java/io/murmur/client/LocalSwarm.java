@@ -1,7 +1,7 @@
 package io.murmur.client;
 
 import io.murmur.config.ConfigReader;
-import io.murmur.sidecar.api.ApiServer;
+import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.security.SecureRandom;

@@ -1,8 +1,8 @@
 package io.murmur.config;
 
 import io.murmur.protocol.wire.CreationContext;
-import io.murmur.telemetry.FollowSettings;
-import io.murmur.telemetry.MetricSet;
+import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.trace.FollowSettings;
 
 /**
  * Where signals go, which metrics are among them, and what becomes a span.

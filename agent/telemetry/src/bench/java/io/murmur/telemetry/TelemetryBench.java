@@ -2,6 +2,12 @@ package io.murmur.telemetry;
 
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.wire.CreationContext;
+import io.murmur.telemetry.metric.Tally;
+import io.murmur.telemetry.trace.DerivedIds;
+import io.murmur.telemetry.trace.FollowSettings;
+import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.Spans;
+import io.murmur.telemetry.trace.TraceAdmission;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
 import io.opentelemetry.sdk.testing.exporter.InMemoryMetricReader;

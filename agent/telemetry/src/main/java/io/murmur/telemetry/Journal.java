@@ -1,6 +1,7 @@
 package io.murmur.telemetry;
 
 import io.murmur.protocol.host.Event;
+import io.murmur.telemetry.vocabulary.Change;
 import io.opentelemetry.api.logs.Logger;
 import io.opentelemetry.api.logs.Severity;
 import io.opentelemetry.context.Context;

@@ -4,6 +4,8 @@ import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.MurmurSpans;
+import io.murmur.telemetry.metric.LedgerGauges;
+import io.murmur.telemetry.vocabulary.Build;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.DoubleHistogram;
@@ -48,11 +50,11 @@ public final class LedgerSignals {
     public LedgerSignals(OpenTelemetry openTelemetry, boolean traces) {
         this.traces = traces;
         meter = openTelemetry
-                .meterBuilder(Telemetry.SCOPE)
+                .meterBuilder(Build.SCOPE)
                 .setSchemaUrl(MurmurSchema.URL)
                 .build();
         tracer = openTelemetry
-                .tracerBuilder(Telemetry.SCOPE)
+                .tracerBuilder(Build.SCOPE)
                 .setSchemaUrl(MurmurSchema.URL)
                 .build();
         requests = MurmurMetrics.ledgerRequestDuration(meter)
@@ -64,10 +66,6 @@ public final class LedgerSignals {
         leaders = MurmurMetrics.ledgerLeaderChanges(meter).build();
         moves = MurmurMetrics.ledgerMoves(meter).build();
         repairs = MurmurMetrics.ledgerRepairs(meter).build();
-    }
-
-    static Attributes of(int shard) {
-        return Attributes.of(MurmurAttributes.LEDGER_SHARD, (long) shard);
     }
 
     /** Tells the gauges until the result is closed. */
@@ -90,24 +88,24 @@ public final class LedgerSignals {
 
     /** Notes that a replica has learnt of a new leader. */
     public void leaderChanged(int shard) {
-        leaders.add(1, of(shard));
-        moves.add(0, of(shard)); // an increase needs a point before the first move
-        repairs.add(0, of(shard));
+        leaders.add(1, LedgerGauges.of(shard));
+        moves.add(0, LedgerGauges.of(shard)); // an increase needs a point before the first move
+        repairs.add(0, LedgerGauges.of(shard));
     }
 
     /** Notes that the leader has given a replica to another agent. */
     public void moved(int shard) {
-        moves.add(1, of(shard));
+        moves.add(1, LedgerGauges.of(shard));
     }
 
     /** Notes that a replica has found a defect in its files. */
     public void repaired(int shard) {
-        repairs.add(1, of(shard));
+        repairs.add(1, LedgerGauges.of(shard));
     }
 
     /** Notes that the leader has replicated an entry. */
     public void committed(Work work) {
-        commits.record(work.nanos / NANOS_PER_SECOND, of(work.shard));
+        commits.record(work.nanos / NANOS_PER_SECOND, LedgerGauges.of(work.shard));
         trace(work, () -> MurmurSpans.ledgerReplicateInternal(tracer, work.index, work.shard));
     }
 

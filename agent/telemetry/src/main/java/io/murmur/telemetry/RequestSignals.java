@@ -5,7 +5,15 @@ import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.MurmurSpans;
-import io.murmur.telemetry.Blanks.Blank;
+import io.murmur.telemetry.export.Pipeline;
+import io.murmur.telemetry.metric.Blanks;
+import io.murmur.telemetry.metric.Blanks.Blank;
+import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.trace.FollowSettings;
+import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.TokenBucket;
+import io.murmur.telemetry.trace.TraceAdmission;
+import io.murmur.telemetry.vocabulary.Build;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
@@ -91,7 +99,7 @@ public final class RequestSignals {
                         MurmurMetrics.HTTP_SERVER_REQUEST_DURATION, measured(attributes(OTHER, null)), List.of());
         Meter meter = openTelemetry
                 .getMeterProvider()
-                .meterBuilder(Telemetry.SCOPE)
+                .meterBuilder(Build.SCOPE)
                 .setSchemaUrl(MurmurSchema.URL)
                 .build();
         this.durations = MurmurMetrics.httpServerRequestDuration(meter)
@@ -99,7 +107,7 @@ public final class RequestSignals {
                 .build();
         this.tracer = openTelemetry
                 .getTracerProvider()
-                .tracerBuilder(Telemetry.SCOPE)
+                .tracerBuilder(Build.SCOPE)
                 .setSchemaUrl(MurmurSchema.URL)
                 .build();
         this.telemetry = telemetry;

@@ -1,12 +1,35 @@
 package io.murmur.telemetry;
 
-import io.murmur.hierarchical.decision.DecisionEvent;
-import io.murmur.hierarchical.decision.DecisionView;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.pattern.Pattern;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
 import io.murmur.schema.MurmurSchema;
+import io.murmur.telemetry.export.Pipeline;
+import io.murmur.telemetry.metric.ApplicationCounts;
+import io.murmur.telemetry.metric.ApplicationMetrics;
+import io.murmur.telemetry.metric.Blanks;
+import io.murmur.telemetry.metric.Buckets;
+import io.murmur.telemetry.metric.Cells;
+import io.murmur.telemetry.metric.Counters;
+import io.murmur.telemetry.metric.DecisionGauges;
+import io.murmur.telemetry.metric.Distributions;
+import io.murmur.telemetry.metric.Gauges;
+import io.murmur.telemetry.metric.Histograms;
+import io.murmur.telemetry.metric.Holdings;
+import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.metric.PassportGauge;
+import io.murmur.telemetry.metric.SdkHistograms;
+import io.murmur.telemetry.metric.Tally;
+import io.murmur.telemetry.metric.ThreadHistograms;
+import io.murmur.telemetry.trace.FollowSettings;
+import io.murmur.telemetry.trace.QuestionTraces;
+import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.trace.Spans;
+import io.murmur.telemetry.trace.TraceAdmission;
+import io.murmur.telemetry.vocabulary.Build;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.logs.Logger;
 import io.opentelemetry.api.metrics.Meter;
@@ -29,9 +52,6 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread calls it. Any thread may collect the counts.
  */
 public final class Telemetry implements AutoCloseable {
-    /** The instrumentation scope of all signals. */
-    public static final String SCOPE = "io.murmur";
-
     private final Tally tally;
     private final TraceAdmission follower;
     private final QuestionTraces questions = new QuestionTraces();
@@ -51,12 +71,12 @@ public final class Telemetry implements AutoCloseable {
         Shared(OpenTelemetry openTelemetry, MetricSet set, List<Tally> tallies, SpanPolicy policy, long seed) {
             Tracer tracer = openTelemetry
                     .getTracerProvider()
-                    .tracerBuilder(SCOPE)
+                    .tracerBuilder(Build.SCOPE)
                     .setSchemaUrl(MurmurSchema.URL)
                     .build();
             Logger logger = openTelemetry
                     .getLogsBridge()
-                    .loggerBuilder(SCOPE)
+                    .loggerBuilder(Build.SCOPE)
                     .setSchemaUrl(MurmurSchema.URL)
                     .build();
             Meter meter = meter(openTelemetry);
@@ -91,7 +111,7 @@ public final class Telemetry implements AutoCloseable {
     }
 
     /**
-     * The telemetry of a host with one thread, through an SDK whose span ids come from {@link DerivedIds}.
+     * The telemetry of a host with one thread, through an SDK whose span ids come from {@code DerivedIds}.
      *
      * @param policy which operations become spans
      * @param seed one number for all agents of a swarm: those that differ in it do not find each other's traces
@@ -146,7 +166,7 @@ public final class Telemetry implements AutoCloseable {
     private static Meter meter(OpenTelemetry openTelemetry) {
         return openTelemetry
                 .getMeterProvider()
-                .meterBuilder(SCOPE)
+                .meterBuilder(Build.SCOPE)
                 .setSchemaUrl(MurmurSchema.URL)
                 .build();
     }

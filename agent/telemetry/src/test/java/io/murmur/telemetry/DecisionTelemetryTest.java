@@ -2,10 +2,10 @@ package io.murmur.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.hierarchical.agreement.QuestionOutcome;
-import io.murmur.hierarchical.agreement.QuestionResult;
-import io.murmur.hierarchical.decision.DecisionEvent;
-import io.murmur.hierarchical.decision.DecisionView;
+import io.murmur.hierarchical.voting.agreement.QuestionOutcome;
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
@@ -13,6 +13,8 @@ import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.Signal;
 import io.murmur.schema.testing.LiveCheck;
+import io.murmur.telemetry.trace.DerivedIds;
+import io.murmur.telemetry.trace.SpanPolicy;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.metrics.data.LongPointData;
 import io.opentelemetry.sdk.metrics.data.MetricData;

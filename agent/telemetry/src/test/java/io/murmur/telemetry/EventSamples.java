@@ -21,9 +21,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** An event of every kind, with every reason and outcome it can have. */
-final class EventSamples {
+public final class EventSamples {
     static final long PEER = 0x91bc00aa53d1e0f2L;
-    static final Address ADDRESS = new Address(0, 0xFFFF7F000001L, 7946);
+    public static final Address ADDRESS = new Address(0, 0xFFFF7F000001L, 7946);
     static final Hash CONTENT = Hash.of(1, 2, 3, 4);
 
     private EventSamples() {}
@@ -33,7 +33,7 @@ final class EventSamples {
         return Entry.put(new Origin(version, owner, Scope.SWARM), text, text, new Hasher());
     }
 
-    static List<Event> all() {
+    public static List<Event> all() {
         Entry entry = entry(PEER, 77);
         List<Event> events = new ArrayList<>(List.of(
                 new Event.Throttled(),

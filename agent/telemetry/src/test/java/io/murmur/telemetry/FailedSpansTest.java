@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.testing.LiveCheck;
+import io.murmur.telemetry.trace.DerivedIds;
+import io.murmur.telemetry.trace.FollowSettings;
+import io.murmur.telemetry.trace.SpanPolicy;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.data.StatusData;
 import java.util.Set;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurAttributes.LedgerCause;
 import io.murmur.schema.testing.LiveCheck;
+import io.murmur.telemetry.metric.LedgerGauges;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.decision.Decisions;
+import io.murmur.hierarchical.voting.Decisions;
 import org.jspecify.annotations.Nullable;
 
 /** The second protocol of an agent, where it takes part in decisions. */

@@ -1,6 +1,6 @@
 package io.murmur.hierarchical.agent;
 
-import io.murmur.hierarchical.decision.Decisions;
+import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.state.Entry;

@@ -1,7 +1,6 @@
 package io.murmur.hierarchical.agent;
 
 import io.murmur.hierarchical.TimerKinds;
-import io.murmur.hierarchical.decision.Decisions;
 import io.murmur.hierarchical.election.Configuration;
 import io.murmur.hierarchical.election.HardState;
 import io.murmur.hierarchical.group.ElectionStore;
@@ -18,6 +17,7 @@ import io.murmur.hierarchical.spread.TreeDissemination;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.wire.ElectionReader;
 import io.murmur.hierarchical.wire.Family;
 import io.murmur.hierarchical.wire.Reading;

@@ -1,6 +1,6 @@
 package io.murmur.sim.cli;
 
-import io.murmur.telemetry.Build;
+import io.murmur.telemetry.vocabulary.Build;
 import picocli.CommandLine.IVersionProvider;
 
 /** Names the version of this build. */

@@ -1,18 +1,18 @@
 package io.murmur.sim.cli;
 
-import io.murmur.hierarchical.agreement.VoterSet;
-import io.murmur.hierarchical.decision.Epoch;
+import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.sim.decide.DecisionsPlan;
-import io.murmur.sim.decide.DecisionsReport;
 import io.murmur.sim.decide.DecisionsResult;
 import io.murmur.sim.decide.DecisionsRun;
 import io.murmur.sim.decide.Lies;
 import io.murmur.sim.decide.RoughStart;
 import io.murmur.sim.decide.VotingPlan;
-import io.murmur.sim.decide.VotingReport;
 import io.murmur.sim.decide.VotingResult;
 import io.murmur.sim.decide.VotingRun;
+import io.murmur.sim.report.DecisionsReport;
 import io.murmur.sim.report.ReplayLine;
+import io.murmur.sim.report.VotingReport;
 import io.murmur.sim.scenario.DecisionsScenarioReader;
 import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.VotingScenarioReader;

@@ -8,7 +8,7 @@ import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.ScenarioReader;
 import io.murmur.sim.snapshot.SnapshotException;
 import io.murmur.sim.sweep.RunningCode;
-import io.murmur.telemetry.Build;
+import io.murmur.telemetry.vocabulary.Build;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Objects;

@@ -16,7 +16,7 @@ import io.murmur.sim.scenario.ScenarioReader;
 import io.murmur.sim.scenario.Topology;
 import io.murmur.sim.signal.RunIdentity;
 import io.murmur.sim.signal.Witness;
-import io.murmur.telemetry.ExportSettings;
+import io.murmur.telemetry.export.ExportSettings;
 import java.io.Console;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Step;
-import io.murmur.hierarchical.agreement.VoterState;
+import io.murmur.hierarchical.voting.agreement.Step;
+import io.murmur.hierarchical.voting.agreement.VoterState;
 import io.murmur.protocol.merkle.Hash;
 
 /** A rule that the honest voters of a run break. The checks must find what comes of it. */

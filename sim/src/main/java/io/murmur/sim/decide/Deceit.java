@@ -1,6 +1,6 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Signed;
 import java.util.List;
 
 /** What a liar makes of the messages that it owes another voter by the rules. */

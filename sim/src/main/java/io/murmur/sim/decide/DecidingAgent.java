@@ -1,8 +1,8 @@
 package io.murmur.sim.decide;
 
 import io.murmur.hierarchical.agent.Decider;
-import io.murmur.hierarchical.decision.DecisionEvent;
-import io.murmur.hierarchical.decision.Decisions;
+import io.murmur.hierarchical.voting.Decisions;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Host;

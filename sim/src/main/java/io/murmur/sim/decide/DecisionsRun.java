@@ -2,8 +2,8 @@ package io.murmur.sim.decide;
 
 import static io.murmur.sim.decide.Timeline.SECOND;
 
-import io.murmur.hierarchical.decision.Certificate;
-import io.murmur.hierarchical.decision.DecisionEvent;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.protocol.merkle.Hash;
 import java.util.ArrayList;
 import java.util.HashSet;

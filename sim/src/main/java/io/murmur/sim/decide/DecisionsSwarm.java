@@ -2,12 +2,12 @@ package io.murmur.sim.decide;
 
 import io.murmur.hierarchical.agent.FlatSwarm;
 import io.murmur.hierarchical.agent.Hierarchy;
-import io.murmur.hierarchical.decision.DecisionEvent;
-import io.murmur.hierarchical.decision.Decisions;
 import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.voting.Decisions;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Settings;

@@ -1,7 +1,7 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Signed;
-import io.murmur.hierarchical.agreement.Vote;
+import io.murmur.hierarchical.voting.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Vote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,6 +1,6 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Signed;
 import io.murmur.sim.chance.Mix;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Signed;
-import io.murmur.hierarchical.decision.Epoch;
-import io.murmur.hierarchical.decision.EpochVoter;
-import io.murmur.hierarchical.decision.OwnSignature;
+import io.murmur.hierarchical.voting.agreement.Signed;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.EpochVoter;
+import io.murmur.hierarchical.voting.epoch.OwnSignature;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;

@@ -1,7 +1,7 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Decision;
-import io.murmur.hierarchical.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Decision;
+import io.murmur.hierarchical.voting.agreement.Signed;
 import java.util.List;
 
 /**

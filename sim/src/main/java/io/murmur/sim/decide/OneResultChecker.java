@@ -1,7 +1,7 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Block;
-import io.murmur.hierarchical.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.protocol.merkle.Hash;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.decision.DecisionView;
-import io.murmur.hierarchical.decision.Decisions;
-import io.murmur.hierarchical.decision.Founding;
-import io.murmur.hierarchical.decision.Question;
-import io.murmur.hierarchical.decision.VoteOutcome;
+import io.murmur.hierarchical.voting.Decisions;
+import io.murmur.hierarchical.voting.chain.DecisionView;
+import io.murmur.hierarchical.voting.chain.VoteOutcome;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;

@@ -1,6 +1,6 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Signed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,9 +1,9 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.decision.Epoch;
-import io.murmur.hierarchical.decision.Founding;
-import io.murmur.hierarchical.decision.Nominee;
-import io.murmur.hierarchical.decision.WeightRule;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.Nominee;
+import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;

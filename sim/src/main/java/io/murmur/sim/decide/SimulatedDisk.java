@@ -1,6 +1,6 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.decision.DecisionStore;
+import io.murmur.hierarchical.voting.chain.DecisionStore;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.State;

@@ -1,16 +1,16 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Agreement;
-import io.murmur.hierarchical.agreement.AgreementHost;
-import io.murmur.hierarchical.agreement.AgreementSettings;
-import io.murmur.hierarchical.agreement.Block;
-import io.murmur.hierarchical.agreement.Decision;
-import io.murmur.hierarchical.agreement.Exchange;
-import io.murmur.hierarchical.agreement.Judgement;
-import io.murmur.hierarchical.agreement.Missing;
-import io.murmur.hierarchical.agreement.Signed;
-import io.murmur.hierarchical.agreement.Step;
-import io.murmur.hierarchical.agreement.VoterState;
+import io.murmur.hierarchical.voting.agreement.Agreement;
+import io.murmur.hierarchical.voting.agreement.AgreementHost;
+import io.murmur.hierarchical.voting.agreement.AgreementSettings;
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.Decision;
+import io.murmur.hierarchical.voting.agreement.Exchange;
+import io.murmur.hierarchical.voting.agreement.Judgement;
+import io.murmur.hierarchical.voting.agreement.Missing;
+import io.murmur.hierarchical.voting.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Step;
+import io.murmur.hierarchical.voting.agreement.VoterState;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
 import java.util.SplittableRandom;

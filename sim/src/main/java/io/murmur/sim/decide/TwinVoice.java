@@ -1,11 +1,11 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Block;
-import io.murmur.hierarchical.agreement.BlockChoice;
-import io.murmur.hierarchical.agreement.Decision;
-import io.murmur.hierarchical.agreement.Proposal;
-import io.murmur.hierarchical.agreement.Signed;
-import io.murmur.hierarchical.agreement.Vote;
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.BlockChoice;
+import io.murmur.hierarchical.voting.agreement.Decision;
+import io.murmur.hierarchical.voting.agreement.Proposal;
+import io.murmur.hierarchical.voting.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Vote;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;

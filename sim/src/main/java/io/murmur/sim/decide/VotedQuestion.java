@@ -1,12 +1,12 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Block;
-import io.murmur.hierarchical.agreement.QuestionResult;
-import io.murmur.hierarchical.agreement.VoterReport;
-import io.murmur.hierarchical.agreement.VoterSet;
-import io.murmur.hierarchical.decision.Epoch;
-import io.murmur.hierarchical.decision.Nominee;
-import io.murmur.hierarchical.decision.WeightRule;
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.agreement.VoterReport;
+import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.Nominee;
+import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sim.chance.Mix;

@@ -1,12 +1,12 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Block;
-import io.murmur.hierarchical.agreement.Decision;
-import io.murmur.hierarchical.agreement.Phase;
-import io.murmur.hierarchical.agreement.Signed;
-import io.murmur.hierarchical.agreement.Vote;
-import io.murmur.hierarchical.decision.Certificate;
-import io.murmur.hierarchical.decision.CertificateCheck;
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.Decision;
+import io.murmur.hierarchical.voting.agreement.Phase;
+import io.murmur.hierarchical.voting.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Vote;
+import io.murmur.hierarchical.voting.proof.Certificate;
+import io.murmur.hierarchical.voting.proof.CertificateCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.murmur.sim.decide;
 
-import io.murmur.hierarchical.agreement.Block;
-import io.murmur.hierarchical.agreement.Decision;
-import io.murmur.hierarchical.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.Decision;
+import io.murmur.hierarchical.voting.agreement.Signed;
 import io.murmur.protocol.merkle.Hasher;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sim.forecast.Outlook;
 import io.murmur.sim.forecast.Prospect;
-import io.murmur.telemetry.Build;
+import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

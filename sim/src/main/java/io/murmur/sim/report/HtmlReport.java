@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sim.chronicle.Curve;
 import io.murmur.sim.chronicle.RunStory;
 import io.murmur.sim.run.Result;
-import io.murmur.telemetry.Build;
+import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -15,7 +15,7 @@ import io.murmur.sim.scenario.Scenario;
 import io.murmur.sim.signal.Metric;
 import io.murmur.sim.signal.Red;
 import io.murmur.sim.signal.TracingResult;
-import io.murmur.telemetry.Build;
+import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;

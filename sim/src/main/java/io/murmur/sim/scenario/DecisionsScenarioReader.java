@@ -1,9 +1,9 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.hierarchical.agreement.Block;
-import io.murmur.hierarchical.decision.DecisionSettings;
-import io.murmur.hierarchical.decision.Epoch;
 import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.chain.DecisionSettings;
+import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.sim.decide.DecisionsFault;
 import io.murmur.sim.decide.DecisionsPlan;
 import io.murmur.sim.decide.QuestionBatch;

@@ -1,6 +1,6 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.hierarchical.agreement.VoterSet;
+import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.sim.decide.BrokenRule;
 import io.murmur.sim.decide.Liars;
 import io.murmur.sim.decide.Lies;

@@ -1,6 +1,6 @@
 package io.murmur.sim.signal;
 
-import io.murmur.telemetry.SpanPolicy;
+import io.murmur.telemetry.trace.SpanPolicy;
 import org.jspecify.annotations.Nullable;
 
 /**

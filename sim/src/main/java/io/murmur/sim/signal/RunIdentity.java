@@ -1,8 +1,8 @@
 package io.murmur.sim.signal;
 
 import io.murmur.sim.engine.Population;
-import io.murmur.telemetry.AgentResource;
-import io.murmur.telemetry.Build;
+import io.murmur.telemetry.export.AgentResource;
+import io.murmur.telemetry.vocabulary.Build;
 import io.opentelemetry.sdk.resources.Resource;
 
 /**

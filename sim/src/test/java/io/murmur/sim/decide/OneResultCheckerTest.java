@@ -3,10 +3,10 @@ package io.murmur.sim.decide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.agreement.Block;
-import io.murmur.hierarchical.agreement.QuestionResult;
-import io.murmur.hierarchical.agreement.VoterReport;
-import io.murmur.hierarchical.agreement.VoterSet;
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.agreement.VoterReport;
+import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import java.util.List;

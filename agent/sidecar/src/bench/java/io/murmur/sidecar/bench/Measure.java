@@ -4,7 +4,7 @@ import io.murmur.config.Config.Signatures;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
-import io.murmur.sidecar.api.PageFrames;
+import io.murmur.sidecar.http.PageFrames;
 import io.murmur.sidecar.node.Node;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,14 @@
 package io.murmur.sidecar.authority;
 
-import io.murmur.hierarchical.decision.CertificateCheck;
-import io.murmur.hierarchical.decision.Epoch;
-import io.murmur.hierarchical.decision.EpochTrail;
-import io.murmur.hierarchical.decision.Founding;
-import io.murmur.hierarchical.decision.Nominee;
-import io.murmur.hierarchical.decision.Passport;
-import io.murmur.hierarchical.decision.Revocation;
-import io.murmur.hierarchical.decision.SignatureCheck;
-import io.murmur.hierarchical.decision.WeightRule;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.Nominee;
+import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.voting.epoch.WeightRule;
+import io.murmur.hierarchical.voting.proof.CertificateCheck;
+import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.authority;
 
 import io.murmur.config.FileVersion;
-import io.murmur.hierarchical.decision.Passport;
-import io.murmur.hierarchical.decision.SignatureCheck;
+import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Trouble;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.authority;
 
-import io.murmur.hierarchical.decision.EpochVoter;
+import io.murmur.hierarchical.voting.epoch.EpochVoter;
 import io.murmur.hierarchical.wire.RecordReader;
 import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Domain;

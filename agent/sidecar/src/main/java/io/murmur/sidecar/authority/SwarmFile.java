@@ -1,12 +1,12 @@
 package io.murmur.sidecar.authority;
 
-import io.murmur.hierarchical.decision.DecisionRecord;
-import io.murmur.hierarchical.decision.EpochTrail;
-import io.murmur.hierarchical.decision.EpochVoter;
-import io.murmur.hierarchical.decision.Founding;
-import io.murmur.hierarchical.decision.Passport;
-import io.murmur.hierarchical.decision.ProvenLie;
-import io.murmur.hierarchical.decision.Revocation;
+import io.murmur.hierarchical.voting.epoch.EpochVoter;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.hierarchical.voting.proof.DecisionRecord;
+import io.murmur.hierarchical.voting.proof.EpochTrail;
+import io.murmur.hierarchical.voting.proof.ProvenLie;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.security.OwnerKey;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli;
 
-import io.murmur.telemetry.Build;
+import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

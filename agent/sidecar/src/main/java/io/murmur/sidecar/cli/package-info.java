@@ -1,6 +1,6 @@
 /**
- * The command line. {@link io.murmur.sidecar.cli.AgentCommand} runs an agent. The other commands call the API of a running
- * agent through {@link io.murmur.sidecar.cli.Client}, and print tables for people or JSON for programs. The exit code is 0 for
+ * The command line. {@link io.murmur.sidecar.cli.admin.AgentCommand} runs an agent. The other commands call the API of a running
+ * agent through {@link io.murmur.sidecar.cli.base.Client}, and print tables for people or JSON for programs. The exit code is 0 for
  * success, 1 if the answer is no, 2 for a wrong use, and 3 if no agent answers.
  */
 @NullMarked

@@ -4,7 +4,7 @@ import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
 import io.murmur.schema.MurmurAttributes.DnsOutcome;
-import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.transport.EventLoops;

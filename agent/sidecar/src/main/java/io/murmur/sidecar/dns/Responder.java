@@ -3,7 +3,7 @@ package io.murmur.sidecar.dns;
 import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.sidecar.dns.DnsRequest.Edns;
 import io.murmur.sidecar.dns.DnsRequest.Question;
-import io.murmur.telemetry.OutcomeCounts;
+import io.murmur.telemetry.metric.OutcomeCounts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.dns.DnsRecord;

@@ -4,8 +4,8 @@ import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.schema.MurmurAttributes.LedgerCause;
-import io.murmur.telemetry.LedgerGauges;
 import io.murmur.telemetry.LedgerSignals;
+import io.murmur.telemetry.metric.LedgerGauges;
 import java.util.stream.Collectors;
 
 /** Turns the ledger's events and status into signals. */

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.log;
 
-import io.murmur.hierarchical.agreement.QuestionResult;
-import io.murmur.hierarchical.decision.AskedQuestion;
-import io.murmur.hierarchical.decision.DecisionEvent;
-import io.murmur.hierarchical.decision.DecisionView;
-import io.murmur.hierarchical.decision.Evidence;
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.voting.chain.DecisionView;
+import io.murmur.hierarchical.voting.proof.AskedQuestion;
+import io.murmur.hierarchical.voting.proof.Evidence;
 import io.murmur.protocol.merkle.Hash;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.log;
 
-import io.murmur.hierarchical.decision.DecisionEvent;
-import io.murmur.hierarchical.decision.DecisionView;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.hierarchical.agent.Decider;
-import io.murmur.hierarchical.decision.DecisionView;
-import io.murmur.hierarchical.decision.Decisions;
+import io.murmur.hierarchical.voting.Decisions;
+import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.protocol.agent.Agent;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
-import io.murmur.hierarchical.decision.Decisions;
-import io.murmur.hierarchical.decision.VoteOutcome;
+import io.murmur.hierarchical.voting.Decisions;
+import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.JointOutcome;
 import io.murmur.protocol.agent.Outcome;

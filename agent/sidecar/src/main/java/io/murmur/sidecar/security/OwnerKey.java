@@ -1,6 +1,6 @@
 package io.murmur.sidecar.security;
 
-import io.murmur.hierarchical.decision.OwnSignature;
+import io.murmur.hierarchical.voting.epoch.OwnSignature;
 import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;

@@ -2,7 +2,7 @@ package io.murmur.sidecar.security;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.murmur.hierarchical.decision.SignatureCheck;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;

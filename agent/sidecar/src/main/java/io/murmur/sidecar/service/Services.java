@@ -10,7 +10,7 @@ import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
-import io.murmur.sidecar.api.Feature;
+import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.ServiceRefusal.Reason;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.store;
 
-import io.murmur.hierarchical.decision.DecisionStore;
+import io.murmur.hierarchical.voting.chain.DecisionStore;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Arrays;
 import java.util.HashMap;

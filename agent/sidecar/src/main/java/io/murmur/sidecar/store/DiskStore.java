@@ -1,8 +1,8 @@
 package io.murmur.sidecar.store;
 
 import io.murmur.config.Config;
-import io.murmur.hierarchical.decision.DecisionStore;
 import io.murmur.hierarchical.group.ElectionStore;
+import io.murmur.hierarchical.voting.chain.DecisionStore;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.state.Entry;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.store;
 
-import io.murmur.hierarchical.decision.DecisionStore;
 import io.murmur.hierarchical.group.ElectionStore;
+import io.murmur.hierarchical.voting.chain.DecisionStore;
 import io.murmur.sidecar.security.OwnerKey;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.decision.Passport;
+import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;

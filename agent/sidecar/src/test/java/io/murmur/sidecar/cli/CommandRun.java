@@ -9,8 +9,8 @@ import java.io.StringWriter;
  * @param out its standard output
  * @param err its standard error
  */
-record CommandRun(int code, String out, String err) {
-    static CommandRun of(String... words) {
+public record CommandRun(int code, String out, String err) {
+    public static CommandRun of(String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = Murmur.run(new PrintWriter(out, true), new PrintWriter(err, true), words);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
-import io.murmur.sidecar.api.ApiServer;
+import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.io.PrintWriter;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.ConfigReader;
-import io.murmur.sidecar.api.ApiServer;
-import io.murmur.sidecar.run.Eventually;
+import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
-import io.murmur.telemetry.Build;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.telemetry.vocabulary.Build;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.security.SecureRandom;

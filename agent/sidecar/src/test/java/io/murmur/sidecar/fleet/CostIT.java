@@ -2,8 +2,8 @@ package io.murmur.sidecar.fleet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.sidecar.run.Collector;
-import io.murmur.sidecar.run.Program;
+import io.murmur.sidecar.telemetry.Collector;
+import io.murmur.sidecar.testing.Program;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;

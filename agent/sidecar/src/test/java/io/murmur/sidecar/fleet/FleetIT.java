@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.murmur.sidecar.run.Collector;
-import io.murmur.sidecar.run.Program;
-import io.murmur.sidecar.run.Prometheus;
+import io.murmur.sidecar.telemetry.Collector;
+import io.murmur.sidecar.telemetry.Prometheus;
+import io.murmur.sidecar.testing.Program;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.fleet;
 
-import io.murmur.sidecar.run.Program;
+import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

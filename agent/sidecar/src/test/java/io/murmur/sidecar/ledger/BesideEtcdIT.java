@@ -1,13 +1,13 @@
 package io.murmur.sidecar.ledger;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.murmur.sidecar.api.Json;
-import io.murmur.sidecar.api.LedgerDocuments.LedgerStatusDocument;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.ledger.LocalLedger.Ran;
-import io.murmur.sidecar.run.Ports;
-import io.murmur.sidecar.run.ProcessSwarm;
-import io.murmur.sidecar.run.Program;
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.testing.Ports;
+import io.murmur.sidecar.testing.ProcessSwarm;
+import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.ledger;
 
 import io.murmur.sidecar.ledger.LocalLedger.Ran;
-import io.murmur.sidecar.run.ProcessSwarm;
-import io.murmur.sidecar.run.Program;
+import io.murmur.sidecar.testing.ProcessSwarm;
+import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

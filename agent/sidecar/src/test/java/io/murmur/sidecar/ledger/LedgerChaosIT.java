@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.murmur.sidecar.api.Json;
-import io.murmur.sidecar.api.LedgerDocuments.LedgerStatusDocument;
-import io.murmur.sidecar.api.LedgerDocuments.ShardDocument;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerStatusDocument;
+import io.murmur.sidecar.ledger.LedgerDocuments.ShardDocument;
 import io.murmur.sidecar.ledger.LocalLedger.Ran;
-import io.murmur.sidecar.run.Program;
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

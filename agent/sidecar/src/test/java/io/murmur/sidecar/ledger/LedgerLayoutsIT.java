@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.ledger.api.Ledger;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.run.Ports;
+import io.murmur.sidecar.testing.Ports;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Path;

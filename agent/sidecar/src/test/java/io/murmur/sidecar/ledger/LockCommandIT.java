@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.api.Json;
-import io.murmur.sidecar.api.LockDocuments.LockDocument;
+import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.process.Processes;
-import io.murmur.sidecar.run.ProcessSwarm;
-import io.murmur.sidecar.run.Program;
+import io.murmur.sidecar.testing.ProcessSwarm;
+import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

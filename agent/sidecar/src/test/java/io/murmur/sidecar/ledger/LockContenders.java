@@ -3,7 +3,7 @@ package io.murmur.sidecar.ledger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.murmur.sidecar.run.ProcessSwarm;
+import io.murmur.sidecar.testing.ProcessSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.murmur.sidecar.api.Json;
-import io.murmur.sidecar.api.LockDocuments.LockDocument;
+import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.process.Processes;
-import io.murmur.sidecar.run.Program;
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.testing.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -3,7 +3,7 @@ package io.murmur.sidecar.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.murmur.hierarchical.decision.DecisionView;
+import io.murmur.hierarchical.voting.chain.DecisionView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

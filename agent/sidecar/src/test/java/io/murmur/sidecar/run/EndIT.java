@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.testing.Launched;
+import io.murmur.sidecar.testing.Ports;
+import io.murmur.sidecar.testing.Program;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;

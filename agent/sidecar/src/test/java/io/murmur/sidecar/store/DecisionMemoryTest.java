@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.decision.DecisionStore;
+import io.murmur.hierarchical.voting.chain.DecisionStore;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.store.FaultyDisk.Fault;

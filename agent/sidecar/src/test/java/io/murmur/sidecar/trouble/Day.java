@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import io.murmur.sidecar.run.Program;
+import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trouble.Recording.Series;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.murmur.sidecar.trouble;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.run.Program;
-import io.murmur.sidecar.run.Prometheus;
+import io.murmur.sidecar.telemetry.Prometheus;
+import io.murmur.sidecar.testing.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

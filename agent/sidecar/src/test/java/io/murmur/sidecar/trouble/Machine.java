@@ -2,8 +2,8 @@ package io.murmur.sidecar.trouble;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.murmur.sidecar.run.ProcessSwarm;
-import io.murmur.sidecar.run.Program;
+import io.murmur.sidecar.testing.ProcessSwarm;
+import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trouble.Afflictions.State;
 import java.io.File;
 import java.io.IOException;

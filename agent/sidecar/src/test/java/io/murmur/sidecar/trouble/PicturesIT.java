@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sidecar.picture.Draw;
-import io.murmur.sidecar.run.Program;
+import io.murmur.sidecar.testing.Program;
 import io.murmur.sidecar.trouble.Row.Alarm;
 import java.io.IOException;
 import java.nio.file.Files;

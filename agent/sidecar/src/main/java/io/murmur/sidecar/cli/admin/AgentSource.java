@@ -1,0 +1,48 @@
+package io.murmur.sidecar.cli.admin;
+
+import io.murmur.config.Config;
+import io.murmur.config.ConfigException;
+import io.murmur.sidecar.admin.ConfigSource;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.log.Console;
+import io.murmur.sidecar.security.KeyFile;
+import io.murmur.sidecar.security.Keyring;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configuration of an agent that runs as the process: what the command line, the environment and the file say.
+ *
+ * @param console prints the log of the process
+ */
+record AgentSource(Reading reading, boolean devKey, Console console) implements ConfigSource {
+    /** Reads the configuration. */
+    @FunctionalInterface
+    interface Reading {
+        Config read() throws ConfigException;
+    }
+
+    @Override
+    public Config config() throws ConfigException {
+        return reading.read();
+    }
+
+    @Override
+    public Keyring keyring(Config config) throws IOException {
+        try {
+            return Keys.of(config, devKey);
+        } catch (Failure e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public @Nullable KeyFile keyFile(Config config) {
+        return Keys.file(config, devKey);
+    }
+
+    @Override
+    public void taken(Config config) {
+        console.from(config.log().level());
+    }
+}

@@ -1,0 +1,25 @@
+package io.murmur.sidecar.cli.admin;
+
+import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Failure;
+import java.io.PrintWriter;
+import picocli.CommandLine.Command;
+
+@Command(name = "health", description = "Show how the agent is; ends with 0 if it is ready.")
+public final class HealthCommand extends ApiCommand {
+    @Override
+    public Integer call() {
+        HealthDocument health = show(client().health(), HealthDocument.class, HealthCommand::print);
+        return health.ready() ? 0 : Failure.NO;
+    }
+
+    private static void print(HealthDocument health, PrintWriter out) {
+        out.println(health.lifecycle() + ", " + health.members() + " members, " + health.entries() + " entries");
+        if (health.troubles() != null) {
+            health.troubles().forEach(trouble -> out.println(trouble.trouble() + ": " + trouble.reason()));
+        }
+        out.println("root " + health.root());
+        out.println("swarm root " + health.swarmRoot());
+    }
+}

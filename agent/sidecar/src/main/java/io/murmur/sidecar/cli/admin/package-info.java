@@ -1,0 +1,5 @@
+/** The commands that run, check and administer an agent. */
+@NullMarked
+package io.murmur.sidecar.cli.admin;
+
+import org.jspecify.annotations.NullMarked;

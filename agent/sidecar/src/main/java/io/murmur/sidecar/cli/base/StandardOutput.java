@@ -1,0 +1,64 @@
+package io.murmur.sidecar.cli.base;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/** What the JDK does not report about file descriptor 1. The first native call is slow, so commands ask only when they must. */
+public final class StandardOutput {
+    private static final int DESCRIPTOR = 1;
+
+    // struct pollfd { int fd; short events; short revents; }
+    private static final long POLLFD_BYTES = 8;
+    private static final long REVENTS_OFFSET = 6;
+    private static final int POLLERR_OR_POLLHUP = 0x08 | 0x10;
+
+    /** Lets a command that has just printed its last line exit with its own code. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    private StandardOutput() {}
+
+    /** Returns whether it is a terminal. {@code System.console()} would require standard input to be one too. */
+    static boolean isTerminal() {
+        return call("isatty", FunctionDescriptor.of(JAVA_INT, JAVA_INT), DESCRIPTOR) == 1;
+    }
+
+    /** Ends the process once the reader of its pipe is gone. A quiet watch would not notice before its next write. */
+    public static void exitWhenReaderIsGone() {
+        Thread.ofPlatform().daemon().name("murmur-stdout").start(() -> {
+            if (awaitHangUp()) {
+                LockSupport.parkNanos(GRACE.toNanos());
+                System.exit(Failure.UNWRITABLE);
+            }
+        });
+    }
+
+    private static boolean awaitHangUp() {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment pollfd = arena.allocate(POLLFD_BYTES, JAVA_INT.byteAlignment());
+            pollfd.set(JAVA_INT, 0, DESCRIPTOR);
+            FunctionDescriptor poll = FunctionDescriptor.of(JAVA_INT, ValueLayout.ADDRESS, JAVA_LONG, JAVA_INT);
+            return call("poll", poll, pollfd, 1L, -1) == 1
+                    && (pollfd.get(JAVA_SHORT, REVENTS_OFFSET) & POLLERR_OR_POLLHUP) != 0;
+        }
+    }
+
+    @SuppressWarnings("restricted") // the launcher enables native access
+    private static int call(String function, FunctionDescriptor signature, Object... arguments) {
+        Linker linker = Linker.nativeLinker();
+        try {
+            return (Integer) linker.downcallHandle(linker.defaultLookup().findOrThrow(function), signature)
+                    .invokeWithArguments(arguments);
+        } catch (Throwable e) {
+            throw new IllegalStateException("cannot call " + function, e);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** What all commands share: the API client, output and exit codes. */
+@NullMarked
+package io.murmur.sidecar.cli.base;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package io.murmur.sidecar.cli.kv;
+
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows people the writers of a key. An agent is shown by its name if that means no other, and else by its id. So what is shown
+ * can be used for {@code --writers}.
+ */
+final class WriterNames {
+    private static final int ID_DIGITS = 16;
+
+    private final Client client;
+    private @Nullable Map<String, String> names;
+
+    WriterNames(Client client) {
+        this.client = client;
+    }
+
+    /** @param identities of the writers */
+    String of(List<String> identities) {
+        return identities.stream().map(this::name).collect(Collectors.joining(","));
+    }
+
+    private String name(String identity) {
+        if (names == null) {
+            names = names(
+                    Json.read(client.get("/v1/members"), MembersDocument.class).members());
+        }
+        String id = identity.substring(0, Math.min(ID_DIGITS, identity.length()));
+        return names.getOrDefault(id, id);
+    }
+
+    private static Map<String, String> names(List<MemberDocument> members) {
+        Map<String, Long> bearers =
+                members.stream().collect(Collectors.groupingBy(MemberDocument::name, Collectors.counting()));
+        Map<String, String> names = new HashMap<>();
+        for (MemberDocument member : members) {
+            if (bearers.getOrDefault(member.name(), 0L) == 1 && isClear(member.name())) {
+                names.put(member.id(), member.name());
+            }
+        }
+        return names;
+    }
+
+    /** Returns whether a name can be taken for nothing else, here or behind {@code --writers}. */
+    private static boolean isClear(String name) {
+        return name.matches("[^\\s,]+")
+                && name.equals(Shown.line(name))
+                && !name.equals("self")
+                && !name.matches("\\p{XDigit}{16}|\\p{XDigit}{32}");
+    }
+}

@@ -1,0 +1,5 @@
+/** The commands for gossiped keys. */
+@NullMarked
+package io.murmur.sidecar.cli.kv;
+
+import org.jspecify.annotations.NullMarked;

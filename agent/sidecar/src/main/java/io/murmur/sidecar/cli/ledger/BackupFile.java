@@ -1,0 +1,120 @@
+package io.murmur.sidecar.cli.ledger;
+
+import static java.util.Objects.requireNonNull;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.backup.BackupFrame;
+import io.murmur.ledger.backup.BackupReader;
+import io.murmur.ledger.format.FramedFiles;
+import io.murmur.sidecar.cli.base.Failure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.function.Consumer;
+
+/** A backup on this machine, as the commands read and write it. */
+final class BackupFile {
+    private BackupFile() {}
+
+    /**
+     * A backup, as {@code --json} prints it.
+     *
+     * @param records those of state machines
+     * @param counter the highest version or fencing token
+     */
+    record Description(
+            String ledger, int shards, String taken, long keys, long records, long counter, String checksum) {
+
+        String words() {
+            return keys + " keys and " + records + " records of ledger " + ledger + ", as of " + taken
+                    + "; versions and fencing tokens up to " + counter;
+        }
+    }
+
+    /** Writes the bytes of a backup. */
+    interface Content<T> {
+        T write(OutputStream out) throws IOException;
+    }
+
+    /** A backup that has its name, and what its writer returned. */
+    record Written<T>(Description description, T result) {}
+
+    static String time(long epochMillis) {
+        return Instant.ofEpochMilli(epochMillis).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    /** Reads and verifies a backup. */
+    static Description read(Path file, Consumer<BackupFrame.Rows> rows) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return describe(BackupReader.read(in, rows));
+        } catch (BackupReader.DamagedException e) {
+            throw new Failure(Failure.NO, file + " " + e.getMessage());
+        } catch (LedgerException e) {
+            throw new Failure(Failure.NO, file + " is incomplete: " + e.getMessage());
+        } catch (IOException e) {
+            throw new Failure(Failure.MISUSE, "cannot read " + file + ": " + why(e));
+        }
+    }
+
+    /** Writes a draft that only its owner may read, reads it back, and gives it its name. A failure leaves the old file. */
+    static <T> Written<T> write(Path file, Content<T> content) {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new Failure(Failure.MISUSE, file + " is not a regular file");
+        }
+        try {
+            Path folder = requireNonNull(file.toAbsolutePath().getParent());
+            Path draft = Files.createTempFile(folder, "." + file.getFileName() + ".", ".draft");
+            draft.toFile().deleteOnExit();
+            try {
+                Written<T> written = fill(draft, content);
+                FramedFiles.force(draft);
+                FramedFiles.publish(draft, file);
+                return written;
+            } finally {
+                Files.deleteIfExists(draft);
+            }
+        } catch (BackupReader.DamagedException e) {
+            throw new Failure(Failure.UNREACHABLE, file + " was not written, because the backup " + e.getMessage());
+        } catch (LedgerException e) {
+            throw new Failure(Failure.UNREACHABLE, file + " was not written: " + e.getMessage());
+        } catch (IOException e) {
+            throw new Failure(Failure.UNWRITABLE, "cannot write " + file + ": " + why(e));
+        }
+    }
+
+    private static <T> Written<T> fill(Path draft, Content<T> content) throws IOException {
+        T result;
+        try (OutputStream out = Files.newOutputStream(draft)) {
+            result = content.write(out);
+        }
+        try (InputStream in = Files.newInputStream(draft)) {
+            return new Written<>(describe(BackupReader.read(in, _ -> {})), result);
+        }
+    }
+
+    private static Description describe(BackupReader.Summary summary) {
+        BackupFrame.Origin origin = summary.origin();
+        return new Description(
+                origin.ledger(),
+                origin.shards(),
+                time(origin.epochMillis()),
+                summary.keys(),
+                summary.records(),
+                summary.counter(),
+                summary.checksum());
+    }
+
+    static String why(IOException failure) {
+        return switch (failure) {
+            case NoSuchFileException _ -> "no such file or directory";
+            case AccessDeniedException _ -> "permission denied";
+            default -> String.valueOf(failure.getMessage());
+        };
+    }
+}

@@ -1,0 +1,90 @@
+package io.murmur.sidecar.cli.ledger;
+
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.ledger.LockDocuments.SessionDocument;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** A session of the ledger that this process renews until it is lost or closed. */
+final class HeldSession implements AutoCloseable {
+    /** Frequent renewals notice a revocation soon, whatever the ttl. */
+    private static final long INTERVAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    private final Client client;
+    private final String id;
+    private final boolean lockDelay;
+    private final SessionLease lease;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().factory());
+
+    private HeldSession(Client client, String response, boolean lockDelay) {
+        SessionDocument session = Json.read(response, SessionDocument.class);
+        this.client = client;
+        this.id = session.session();
+        this.lockDelay = lockDelay;
+        // The opening may have waited for an election, so the lease starts with a renewal.
+        long sentNanos = System.nanoTime();
+        client.put("/v1/sessions/" + id, new byte[0], Map.of());
+        this.lease = new SessionLease(Duration.ofMillis(session.ttlMillis()), sentNanos);
+        long interval = Math.min(lease.ttlNanos() / 6, INTERVAL_NANOS_MAX);
+        // A renewal that hangs must not hold up the next one. The client's timeout bounds their number.
+        var _ = timer.scheduleWithFixedDelay(
+                () -> Thread.startVirtualThread(this::renew), interval, interval, TimeUnit.NANOSECONDS);
+    }
+
+    static HeldSession open(Client client, String ttl) {
+        String path = "/v1/sessions?ttl=" + Client.escaped(ttl);
+        try {
+            return new HeldSession(client, client.post(path + "&lockDelay=true", new byte[0]), true);
+        } catch (Failure e) {
+            if (!e.is("bad-request")) {
+                throw e;
+            }
+            HeldSession session = new HeldSession(client, client.post(path, new byte[0]), false);
+            System.err.println("murmur: this agent has no lock delay, so the lock may pass on before the command has"
+                    + " stopped; upgrade the agent");
+            return session;
+        }
+    }
+
+    String id() {
+        return id;
+    }
+
+    SessionLease lease() {
+        return lease;
+    }
+
+    private void renew() {
+        long sentNanos = System.nanoTime();
+        if (lease.loss(sentNanos).isPresent()) {
+            return;
+        }
+        try {
+            client.put("/v1/sessions/" + id, new byte[0], Map.of());
+            lease.renewed(sentNanos, System.nanoTime());
+        } catch (Failure e) {
+            if (e.is("no-session")) {
+                lease.revoked(String.valueOf(e.getMessage()), System.nanoTime());
+            } else {
+                lease.failed(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    /** Releases the session's locks at once. All work under them must have ended. */
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        try {
+            client.delete("/v1/sessions/" + id + (lockDelay ? "?force=true" : ""), Map.of());
+        } catch (Failure e) {
+            System.err.println("murmur: session " + id + " stays open until its ttl is over: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.murmur.sidecar.cli.ledger;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Writer;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.InputFile;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerProofDocument;
+import io.murmur.sidecar.ledger.LedgerProofCheck;
+import io.murmur.sidecar.security.ProofCheck;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "verify",
+        description = "Check a proof without an agent. It needs --root or --signer, from somebody you trust.")
+final class LedgerVerifyCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The proof (default: standard input).")
+    private String file = "-";
+
+    @Option(names = "--root", paramLabel = "HEX", description = "The swarm root that the proof must lead to.")
+    private @Nullable String root;
+
+    @Option(
+            names = "--signer",
+            paramLabel = "IDENTITY",
+            split = ",",
+            description = "Agents of which one must have signed the shard's root, as `murmur version` shows them.")
+    private List<String> signers = List.of();
+
+    @Override
+    public Integer call() {
+        if (root == null && signers.isEmpty()) {
+            throw new Failure(
+                    Failure.MISUSE,
+                    "say what you trust, by --root or --signer: anybody can make a proof under a root of their own");
+        }
+        try {
+            return verify(whole(Json.read(new InputFile(file).bytes(), LedgerProofDocument.class)));
+        } catch (IllegalArgumentException e) {
+            throw new Failure(Failure.MISUSE, "the proof cannot be checked: " + e.getMessage());
+        }
+    }
+
+    private int verify(LedgerProofDocument proof) {
+        ProofDocument anchor = proof.anchor();
+        ProofCheck.Finding finding = LedgerProofCheck.check(
+                proof.inShard(),
+                anchor.proof(),
+                String.valueOf(anchor.entry()),
+                Hash.parse(root == null ? anchor.root() : root),
+                signers.stream().map(Writer::parse).toList());
+        PrintWriter out = spec.commandLine().getOut();
+        if (finding.holds()) {
+            out.println(
+                    proof.content().version() == 0
+                            ? proof.content().key() + " is missing"
+                            : LedgerCommand.words(proof.content()));
+            out.println("ledger " + proof.ledger() + ", shard " + proof.shard() + " at position " + proof.position());
+        }
+        out.println(finding.words());
+        return finding.holds() ? 0 : Failure.NO;
+    }
+
+    private static LedgerProofDocument whole(LedgerProofDocument proof) {
+        if (proof.content() == null
+                || proof.anchor() == null
+                || Stream.<@Nullable String>of(
+                                proof.content().key(),
+                                proof.ledger(),
+                                proof.shardRoot(),
+                                proof.path(),
+                                proof.anchor().proof(),
+                                proof.anchor().entry(),
+                                proof.anchor().root())
+                        .anyMatch(Objects::isNull)) {
+            throw new IllegalArgumentException("a field is missing");
+        }
+        return proof;
+    }
+}

@@ -1,0 +1,126 @@
+package io.murmur.sidecar.cli.ledger;
+
+import io.murmur.config.Span;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
+import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "watch",
+        description = "Follow committed changes, until interrupted. Exits with 3 if the agent is cut off.")
+final class LedgerWatchCommand extends ApiCommand {
+    private static final String EVENT = "event: ";
+    private static final String ID = "id: ";
+    private static final String DATA = "data: ";
+
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys that begin so.")
+    private String prefix = "";
+
+    @Option(
+            names = "--since",
+            paramLabel = "CURSOR",
+            description = "Go on after a list or an earlier watch, at any agent.")
+    private String since = "";
+
+    @Option(names = "--count", paramLabel = "N", description = "End after so many changes.")
+    private long count = Long.MAX_VALUE;
+
+    @Option(
+            names = "--idle-timeout",
+            paramLabel = "TIME",
+            description = "Connect again after this much silence, from 1s to 1h (default: 35s).")
+    private String idleTimeout = "35s";
+
+    @Override
+    public Integer call() {
+        Duration timeout = idleTimeout();
+        InputStream events = connect(timeout);
+        while (fallsSilent(events)) {
+            try {
+                events = connect(timeout);
+            } catch (Failure e) {
+                throw e.code() == Failure.UNREACHABLE ? cutOff(String.valueOf(e.getMessage())) : e;
+            }
+        }
+        if (count > 0) {
+            throw new Failure(Failure.UNREACHABLE, "the agent has ended the watch; go on with --since " + since);
+        }
+        return 0;
+    }
+
+    private Duration idleTimeout() {
+        try {
+            Duration timeout = Duration.ofNanos(Span.parse(idleTimeout).nanos());
+            if (timeout.toSeconds() >= 1 && timeout.compareTo(Duration.ofHours(1)) <= 0) {
+                return timeout;
+            }
+        } catch (IllegalArgumentException | ArithmeticException _) {
+            // refused below
+        }
+        throw new Failure(Failure.MISUSE, "--idle-timeout must be a time from 1s to 1h, not " + idleTimeout);
+    }
+
+    private InputStream connect(Duration timeout) {
+        return client().stream("/v1/ledger-watch?prefix=" + Client.escaped(prefix), since, timeout);
+    }
+
+    /** Prints the events of one connection. Returns true if it timed out, and false if it ended. */
+    private boolean fallsSilent(InputStream events) {
+        try (events) {
+            follow(new BufferedReader(new InputStreamReader(events, StandardCharsets.UTF_8)));
+            return false;
+        } catch (IOException e) {
+            return e instanceof SocketTimeoutException;
+        }
+    }
+
+    private Failure cutOff(String why) {
+        return new Failure(
+                Failure.UNREACHABLE, "the watch is cut off: " + why + "; resume it at any agent with --since " + since);
+    }
+
+    private void follow(BufferedReader lines) throws IOException {
+        String event = "";
+        String id = "";
+        String line;
+        while (count > 0 && (line = lines.readLine()) != null) {
+            if (line.startsWith(EVENT)) {
+                event = line.substring(EVENT.length());
+            } else if (line.startsWith(ID)) {
+                id = line.substring(ID.length());
+            } else if (line.startsWith(DATA)) {
+                since = id;
+                print(event, line.substring(DATA.length()));
+            }
+        }
+    }
+
+    private void print(String event, String data) {
+        if (event.equals("reset")) {
+            throw new Failure(Failure.NO, "changes were missed: list the keys anew");
+        }
+        if (event.equals("unavailable")) {
+            throw cutOff(Json.read(data, ResetDocument.class).reason());
+        }
+        if (event.equals("change")) {
+            count--;
+            show(
+                    data,
+                    LedgerKeyDocument.class,
+                    (key, out) -> out.println(
+                            key.version() == 0 ? "delete " + key.key() : "put " + LedgerCommand.words(key)));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The commands that show members, leaders and the tree. */
+@NullMarked
+package io.murmur.sidecar.cli.swarm;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+package io.murmur.sidecar.cli.voting;
+
+import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** How people read questions, results and voters. */
+final class Decided {
+    private static final int ID_SHOWN = 12;
+    private static final int TEXT_SHOWN_MAX = 60;
+
+    private static final List<String> STATUSES = List.of("open", "decided", "no-quorum", "cancelled");
+
+    private Decided() {}
+
+    /** The beginning of an id, which is enough for the other commands. */
+    static String shortId(QuestionDocument question) {
+        return question.id().substring(0, ID_SHOWN);
+    }
+
+    static String text(QuestionDocument question) {
+        String text = question.text() == null ? "(gone)" : Shown.line(question.text());
+        return text.length() <= TEXT_SHOWN_MAX ? text : text.substring(0, TEXT_SHOWN_MAX - 1) + "…";
+    }
+
+    static String weights(QuestionDocument question) {
+        return question.choices().stream()
+                .map(choice -> Shown.line(choice.name()) + " " + choice.weight())
+                .collect(Collectors.joining(", "));
+    }
+
+    static String result(QuestionDocument question) {
+        return question.choice() != null ? choice(question.choice()) : question.status();
+    }
+
+    /** Returns the name of a choice that won, marked as a choice if it reads like the absence of one. */
+    static String choice(String name) {
+        String shown = Shown.line(name);
+        String word = shown.strip().toLowerCase(Locale.ROOT);
+        return STATUSES.contains(word) || word.startsWith("none:") ? "the choice \"" + shown + "\"" : shown;
+    }
+
+    /** A sentence about the voters, with how many of them may fail. */
+    static String words(EpochDocument epoch) {
+        return epoch.voters() + (epoch.voters() == 1 ? " voter" : " voters")
+                + (epoch.isVoter() ? ", this agent is one" : "") + "; " + epoch.quorum() + " of " + epoch.weight()
+                + " votes decide, "
+                + switch (epoch.failures()) {
+                    case 0 -> "so nothing is decided if one voter fails (four voters bear one failure)";
+                    case 1 -> "also if one voter fails";
+                    default -> "also if " + epoch.failures() + " voters fail";
+                };
+    }
+}

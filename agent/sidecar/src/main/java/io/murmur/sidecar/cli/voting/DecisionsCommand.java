@@ -1,0 +1,88 @@
+package io.murmur.sidecar.cli.voting;
+
+import io.murmur.config.Span;
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.OutFile;
+import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.voting.DecisionDocuments.CertificateDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "decisions",
+        description = "List the last results, or show the result of one question. Ends with 1 if it has none.")
+public final class DecisionsCommand extends ApiCommand {
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "The id of the question, or its unique beginning.")
+    private @Nullable String id;
+
+    @Option(names = "--wait", paramLabel = "TIME", description = "Wait so long for the result, such as 30s.")
+    private String wait = "0s";
+
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "Write the certificate, with which `murmur verify` checks the result.")
+    private @Nullable Path out;
+
+    @Override
+    public Integer call() {
+        if (id == null) {
+            if (out != null || !wait.equals("0s")) {
+                throw new Failure(Failure.MISUSE, "--out and --wait need the ID of a question");
+            }
+            show(client().get("/v1/questions"), QuestionsDocument.class, DecisionsCommand::print);
+            return 0;
+        }
+        String place = Client.escaped(id);
+        String path = "/v1/questions/" + place + "?wait=" + Client.escaped(wait);
+        QuestionDocument question =
+                show(client().get(path, patience()), QuestionDocument.class, DecisionsCommand::print);
+        if (question.status().equals("open")) {
+            return Failure.NO;
+        }
+        if (out != null) {
+            String answer = client().get("/v1/decisions/" + question.id() + "/certificate");
+            OutFile.write(out, Json.read(answer, CertificateDocument.class).certificate());
+        }
+        return 0;
+    }
+
+    private Duration patience() {
+        try {
+            return Duration.ofNanos(Span.parse(wait).nanos());
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            throw new Failure(Failure.MISUSE, "--wait must be a time such as 30s");
+        }
+    }
+
+    private static void print(QuestionDocument question, PrintWriter out) {
+        out.println(Decided.text(question) + ": " + Decided.result(question) + " (" + Decided.weights(question) + ")");
+    }
+
+    private static void print(QuestionsDocument known, PrintWriter out) {
+        Table table = new Table("ID", "QUESTION", "RESULT", "ANSWERS", "BLOCK");
+        known.questions().stream()
+                .filter(question -> !question.status().equals("open"))
+                .forEach(question -> table.row(
+                        Decided.shortId(question),
+                        Decided.text(question),
+                        Decided.result(question),
+                        Decided.weights(question),
+                        String.valueOf(question.height())));
+        table.print(out);
+    }
+}

@@ -1,0 +1,33 @@
+package io.murmur.sidecar.cli.voting;
+
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.OutFile;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.voting.DecisionDocuments.EvidenceDocument;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "evidence", description = "Get what proves that a voter lied, for `murmur verify`.")
+public final class EvidenceCommand extends ApiCommand {
+    @Parameters(index = "0", paramLabel = "VOTER", description = "The voter's name, or the beginning of its id.")
+    private String voter = "";
+
+    @Option(names = "--out", paramLabel = "FILE", description = "Where to write it (default: standard output).")
+    private @Nullable Path out;
+
+    @Override
+    public Integer call() {
+        String answer = client().get("/v1/voters/" + Client.escaped(voter) + "/evidence");
+        String text = Json.read(answer, EvidenceDocument.class).evidence();
+        if (out == null) {
+            show(answer, EvidenceDocument.class, (_, to) -> to.print(text));
+        } else {
+            OutFile.write(out, text);
+        }
+        return 0;
+    }
+}

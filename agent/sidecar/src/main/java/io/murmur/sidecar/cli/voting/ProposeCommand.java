@@ -1,0 +1,38 @@
+package io.murmur.sidecar.cli.voting;
+
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.voting.DecisionDocuments.AskDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "propose", description = "Ask the voters of the swarm a question, and print its id.")
+public final class ProposeCommand extends ApiCommand {
+    @Parameters(index = "0", paramLabel = "TEXT")
+    private String text = "";
+
+    @Option(
+            names = "--choice",
+            paramLabel = "NAME",
+            description = "One of the choices, 2 to 15 in all (default: accept, reject and abstain).")
+    private List<String> choices = new ArrayList<>();
+
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            required = true,
+            description = "When the answers are counted at the latest, such as 10m or 2027-01-31T12:00:00Z."
+                    + " A question ends after 366 days at the latest.")
+    private String until = "";
+
+    @Override
+    public Integer call() {
+        byte[] question = Json.bytes(new AskDocument(text, choices.isEmpty() ? null : choices, until));
+        show(client().post("/v1/questions", question), QuestionDocument.class, (asked, out) -> out.println(asked.id()));
+        return 0;
+    }
+}

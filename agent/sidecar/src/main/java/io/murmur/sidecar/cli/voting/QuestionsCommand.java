@@ -1,0 +1,39 @@
+package io.murmur.sidecar.cli.voting;
+
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
+import java.io.PrintWriter;
+import java.time.Instant;
+import picocli.CommandLine.Command;
+
+@Command(name = "questions", description = "List the open questions, and what the agent knows of the answers.")
+public final class QuestionsCommand extends ApiCommand {
+    @Override
+    public Integer call() {
+        show(client().get("/v1/questions"), QuestionsDocument.class, QuestionsCommand::print);
+        return 0;
+    }
+
+    private static void print(QuestionsDocument known, PrintWriter out) {
+        Table table = new Table("ID", "QUESTION", "ANSWERS", "THIS AGENT", "UNTIL");
+        known.questions().stream()
+                .filter(question -> question.status().equals("open"))
+                .forEach(question -> table.row(
+                        Decided.shortId(question),
+                        Decided.text(question),
+                        Decided.weights(question),
+                        question.answer() == null ? "-" : question.answer(),
+                        until(question)));
+        table.print(out);
+        EpochDocument epoch = known.epoch();
+        out.println(epoch == null ? "there are no voters yet: see `murmur found`" : Decided.words(epoch));
+    }
+
+    private static String until(QuestionDocument question) {
+        Long endMillis = question.endMillis();
+        return endMillis == null ? "" : Instant.ofEpochMilli(endMillis).toString();
+    }
+}

@@ -1,0 +1,165 @@
+package io.murmur.sidecar.cli.voting;
+
+import io.murmur.hierarchical.voting.agreement.QuestionOutcome;
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.agreement.Vote;
+import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.EpochVoter;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.Finding;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.Refusal;
+import io.murmur.hierarchical.voting.proof.ProvenLie;
+import io.murmur.hierarchical.voting.proof.Question;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.cli.base.Shown;
+import io.murmur.sidecar.cli.base.Table;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code murmur verify} says of a certificate, or of evidence. Its fields are those of the JSON.
+ *
+ * @param reason why it is refused, for programs
+ * @param message why it is refused, for people
+ */
+record VerifyResult(
+        boolean accepted,
+        @Nullable String reason,
+        @Nullable String message,
+        @Nullable Agreed decision,
+        @Nullable Liar liar) {
+    /**
+     * A voter that lied.
+     *
+     * @param lie answers, proposals or votes: what it signed two of
+     */
+    record Liar(String id, @Nullable String name, String lie) {}
+
+    /**
+     * What the voters agreed on.
+     *
+     * @param id of the question
+     * @param outcome decided, no_quorum or cancelled
+     * @param choice what was chosen, if it was decided
+     * @param time when the voters counted, in UTC
+     * @param quorum the least weight that decides
+     * @param weight of all voters
+     */
+    record Agreed(
+            String id,
+            String question,
+            String outcome,
+            @Nullable String choice,
+            String time,
+            long quorum,
+            long weight,
+            List<Voter> voters) {}
+
+    /**
+     * What one voter did.
+     *
+     * @param answer its choice, if one was counted
+     * @param signed whether it signed the result
+     */
+    record Voter(
+            String id,
+            @Nullable String name,
+            int weight,
+            @Nullable String answer,
+            boolean signed) {}
+
+    static VerifyResult refused(Refusal why, String message) {
+        return new VerifyResult(false, why.name().toLowerCase(Locale.ROOT), message, null, null);
+    }
+
+    static VerifyResult accepted(ProvenLie found, Map<Bytes, String> names) {
+        Liar liar = new Liar(
+                Shown.id(found.key()),
+                names.get(found.key()),
+                found.evidence().lie().name().toLowerCase(Locale.ROOT));
+        return new VerifyResult(true, null, null, null, liar);
+    }
+
+    static VerifyResult accepted(Finding.Accepted found, Map<Bytes, String> names) {
+        Epoch epoch = found.decision().trail().end();
+        Question question = found.question();
+        QuestionResult result = found.result();
+        Set<Integer> signed = found.decision().certificate().precommits().stream()
+                .map(Vote::voter)
+                .collect(Collectors.toSet());
+        List<Voter> voters = IntStream.range(0, epoch.voters().size())
+                .mapToObj(number -> {
+                    EpochVoter voter = epoch.voters().get(number);
+                    return new Voter(
+                            Shown.id(voter.key()),
+                            names.get(voter.key()),
+                            voter.weight(),
+                            choice(question, result.answer(number)),
+                            signed.contains(number));
+                })
+                .toList();
+        VoterSet all = epoch.voterSet();
+        return new VerifyResult(
+                true,
+                null,
+                null,
+                new Agreed(
+                        result.question().hex(),
+                        question.text(),
+                        result.outcome().name().toLowerCase(Locale.ROOT),
+                        choice(question, result.choice()),
+                        Shown.time(found.decision().certificate().block().millis()),
+                        all.quorum(),
+                        all.total(),
+                        voters),
+                null);
+    }
+
+    private static @Nullable String choice(Question question, int number) {
+        return number == 0 ? null : question.choices().get(number - 1);
+    }
+
+    /** Prints this for people. */
+    void print(PrintWriter out) {
+        if (liar != null) {
+            String name = liar.name == null ? liar.id : Shown.line(liar.name) + " (" + liar.id + ")";
+            out.println(
+                    "verified: voter " + name + " lied. It signed two " + liar.lie + " where an honest one signs one");
+            return;
+        }
+        if (decision == null) {
+            out.println("REFUSED: " + message);
+            return;
+        }
+        out.println("verified: the voters agreed on this");
+        out.println("question  " + Shown.line(decision.question));
+        out.println("result    " + result(decision));
+        out.println("time      " + decision.time);
+        out.println("quorum    " + decision.quorum + " of a weight of " + decision.weight);
+        Table table = new Table("VOTER", "ID", "WEIGHT", "ANSWER", "SIGNED");
+        for (Voter voter : decision.voters) {
+            table.row(
+                    voter.name == null ? "-" : Shown.line(voter.name),
+                    voter.id,
+                    Integer.toString(voter.weight),
+                    voter.answer == null ? "-" : Shown.line(voter.answer),
+                    voter.signed ? "yes" : "-");
+        }
+        table.print(out);
+    }
+
+    private static String result(Agreed decided) {
+        if (decided.choice != null) {
+            return Decided.choice(decided.choice);
+        }
+        return decided.outcome.equalsIgnoreCase(QuestionOutcome.CANCELLED.name())
+                ? "none: the question was cancelled"
+                : "none: no choice had a quorum";
+    }
+}

@@ -1,0 +1,30 @@
+package io.murmur.sidecar.cli.voting;
+
+import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.voting.DecisionDocuments.AnswerDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "vote", description = "Answer a question in the name of the agent, once and for all.")
+public final class VoteCommand extends ApiCommand {
+    @Parameters(index = "0", paramLabel = "ID", description = "The id of the question, or its unique beginning.")
+    private String id = "";
+
+    @Parameters(index = "1", paramLabel = "CHOICE", description = "The name or the number of a choice.")
+    private String choice = "";
+
+    @Override
+    public Integer call() {
+        String path = "/v1/questions/" + Client.escaped(id) + "/answer";
+        show(
+                client().put(path, Json.bytes(new AnswerDocument(choice)), Map.of()),
+                QuestionDocument.class,
+                (question, out) ->
+                        out.println("the agent answered " + question.answer() + " to: " + Decided.text(question)));
+        return 0;
+    }
+}

@@ -1,0 +1,89 @@
+package io.murmur.sidecar.event;
+
+import static io.murmur.sidecar.http.Parameter.LAST_EVENT_ID;
+import static io.murmur.sidecar.http.Parameter.SINCE;
+import static io.murmur.sidecar.http.ProblemKind.EVENTS;
+import static io.murmur.sidecar.http.ProblemKind.UNCOUNTED;
+import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
+import static io.murmur.sidecar.http.ProblemKind.WRITING;
+
+import io.murmur.protocol.event.EventInbox;
+import io.murmur.protocol.event.SwarmEvent;
+import io.murmur.protocol.state.Entry;
+import io.murmur.sidecar.event.EventDocuments.EventDocument;
+import io.murmur.sidecar.event.EventDocuments.QueryDocument;
+import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.http.Route.Event;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.service.TagRoutes;
+import io.murmur.sidecar.service.TagRule;
+import io.murmur.sidecar.swarm.Counts;
+import io.murmur.sidecar.watch.Feed;
+import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
+import io.murmur.sidecar.watch.Watches;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the API does about events.
+ *
+ * @param inbox tells which events are for this agent
+ */
+public record EventRoutes(Posting posting, Asking asking, EventInbox inbox, Watches watches) implements Feature {
+    private static final Parameter NAME = Parameter.query("name", "Only events with this name.");
+
+    public static EventRoutes of(Node node, Entries entries, Counts counts, Watches watches, TagRule tags) {
+        Posting posting = new Posting(node, entries);
+        return new EventRoutes(posting, new Asking(node, posting, counts, tags), tags.inbox(node), watches);
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.post("/v1/events/{name}", posting::send)
+                        .does("Tells an event to the agents that run. The body is its payload, up to 512 bytes.")
+                        .takes(TagRoutes.ZONE, TagRoutes.WHERE)
+                        .readsBytes()
+                        .tells(EventDocument.class)
+                        .refuses(WRITING)
+                        .refuses(EVENTS),
+                Route.post("/v1/queries/{name}", asking::ask)
+                        .does(
+                                "Asks the agents that run, and gathers their answers. The body is what is sent with it, up to"
+                                        + " 512 bytes.")
+                        .takes(TagRoutes.ZONE, TagRoutes.WHERE, Asking.WITHIN)
+                        .readsBytes()
+                        .tells(QueryDocument.class)
+                        .refuses(WRITING)
+                        .refuses(EVENTS, UNCOUNTED),
+                Route.get("/v1/events", this::watch)
+                        .does("Follows the events for this agent, as server-sent events.")
+                        .takes(NAME, SINCE, LAST_EVENT_ID)
+                        .tells(
+                                new Event("ready", "The watch has begun.", null),
+                                new Event("event", "An event has arrived.", EventDocument.class),
+                                new Event(
+                                        "reset",
+                                        "The position asked for is forgotten, and events may be missing.",
+                                        ResetDocument.class))
+                        .refuses(WATCHERS));
+    }
+
+    private ApiResponse watch(ApiRequest request) {
+        String name = request.text(NAME);
+        return watches.follow(request, "event", change -> document(change, name));
+    }
+
+    private @Nullable EventDocument document(Feed.Change change, @Nullable String name) {
+        Entry entry = change.entry();
+        SwarmEvent event = entry == null || change.ended() ? null : inbox.read(entry);
+        return entry == null || event == null || event.inquiry() != null || (name != null && !name.equals(event.name()))
+                ? null
+                : EventDocument.of(event, entry, change.delayNanos());
+    }
+}

@@ -1,0 +1,32 @@
+package io.murmur.sidecar.event;
+
+import io.murmur.sidecar.health.MachineLoad;
+import io.murmur.telemetry.vocabulary.Build;
+import java.time.Duration;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The queries that every agent answers by itself. */
+final class OwnAnswers {
+    private final long beganNanos = System.nanoTime();
+
+    /** Returns the answer to a query. Null if only a handler can know it. */
+    @Nullable
+    String to(String name) {
+        return switch (name) {
+            case "version" -> Build.VERSION;
+            case "uptime" ->
+                Duration.ofSeconds((System.nanoTime() - beganNanos) / 1_000_000_000)
+                        .toString()
+                        .substring(2)
+                        .toLowerCase(Locale.ROOT);
+            case "load" -> load();
+            default -> null;
+        };
+    }
+
+    private static String load() {
+        double load = MachineLoad.now();
+        return load < 0 ? "unknown" : String.format(Locale.ROOT, "%.2f", load);
+    }
+}

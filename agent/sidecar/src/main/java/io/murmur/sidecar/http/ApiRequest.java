@@ -1,0 +1,218 @@
+package io.murmur.sidecar.http;
+
+import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.access.AccessRole;
+import io.murmur.sidecar.access.Caller;
+import io.murmur.sidecar.node.Creation;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A request of the API. It does not refer to buffers of the connection, so it can be kept. */
+public final class ApiRequest {
+    private static final int PARAMETERS_MAX = 64;
+
+    private final Caller caller;
+    private final String method;
+    private final String path;
+    private final Map<String, List<String>> parameters;
+    private final HttpHeaders headers;
+    private final byte[] body;
+    private final Creation creation;
+    private final @Nullable Route route;
+
+    private ApiRequest(
+            Caller caller,
+            String method,
+            String path,
+            Map<String, List<String>> parameters,
+            HttpHeaders headers,
+            byte[] body,
+            Creation creation,
+            @Nullable Route route) {
+        this.caller = caller;
+        this.method = method;
+        this.path = path;
+        this.parameters = parameters;
+        this.headers = headers;
+        this.body = body;
+        this.creation = creation;
+        this.route = route;
+    }
+
+    static ApiRequest of(Caller caller, FullHttpRequest request, Target target, Creation creation) throws Refused {
+        byte[] body = ByteBufUtil.getBytes(request.content());
+        return new ApiRequest(
+                caller,
+                request.method().name(),
+                target.path(),
+                parameters(target.query()),
+                request.headers(),
+                body,
+                creation,
+                null);
+    }
+
+    private static Map<String, List<String>> parameters(@Nullable String query) throws Refused {
+        if (query == null) {
+            return Map.of();
+        }
+        try {
+            return new QueryStringDecoder(query, StandardCharsets.UTF_8, false, PARAMETERS_MAX, true).parameters();
+        } catch (IllegalArgumentException e) {
+            throw new Refused(Problem.badRequest("the address makes no sense"));
+        }
+    }
+
+    /** Returns this request for the handler of a route, which reads the key from the path. */
+    ApiRequest by(Route route) {
+        return new ApiRequest(caller, method, path, parameters, headers, body, creation, route);
+    }
+
+    Caller caller() {
+        return caller;
+    }
+
+    /** Throws if the caller has less than this role. */
+    void check(AccessRole needed) throws Refused {
+        if (caller.role().includes(needed)) {
+            return;
+        }
+        throw new Refused(
+                caller.role() == AccessRole.ANYBODY
+                        ? TokenDoor.refusal(header(HttpHeaderNames.AUTHORIZATION))
+                        : Problem.of(
+                                ProblemKind.ROLE,
+                                "it needs the role " + needed.word() + ", and " + caller.name() + " has "
+                                        + caller.role().word()));
+    }
+
+    String method() {
+        return method;
+    }
+
+    /** Returns the path as it was sent. */
+    String path() {
+        return path;
+    }
+
+    public byte[] body() {
+        assert route == null || route.reads() != null
+                : route.path() + " must declare its body with reads or readsBytes";
+        return body;
+    }
+
+    /** Returns the trace context for an entry that this request writes. */
+    public Creation creation() {
+        return creation;
+    }
+
+    /** Returns a header. Several lines of one header become one list (RFC 9110, section 5.3). Null if there is none. */
+    @Nullable
+    public String header(CharSequence name) {
+        List<String> lines = headers.getAll(name);
+        return lines.isEmpty() ? null : String.join(", ", lines);
+    }
+
+    /** Returns whether the client prefers this type to JSON. */
+    public boolean accepts(String type) {
+        String accept = header(HttpHeaderNames.ACCEPT);
+        return accept != null && new Accept(accept).prefers(type, "application/json");
+    }
+
+    /** Throws if there is an unknown parameter, because a misspelt one must not be ignored. */
+    void allow(List<Parameter> known) throws Refused {
+        List<String> names = known.stream()
+                .filter(parameter -> !parameter.header())
+                .map(Parameter::name)
+                .toList();
+        for (String given : parameters.keySet()) {
+            if (!names.contains(given)) {
+                String allowed = names.isEmpty() ? "none" : String.join(", ", names);
+                throw new Refused(Problem.badRequest("unknown parameter \"" + given + "\", known are: " + allowed));
+            }
+        }
+    }
+
+    /** Returns the value of a parameter, or its default. Null if there is neither. */
+    @Nullable
+    public String text(Parameter parameter) {
+        String sent = sent(parameter);
+        return sent == null ? parameter.standard() : sent;
+    }
+
+    /** Returns what was sent for a parameter. Null if nothing was. */
+    @Nullable
+    public String sent(Parameter parameter) {
+        List<String> values = parameters.get(parameter.name());
+        return values == null || values.isEmpty() ? null : values.getFirst();
+    }
+
+    /** Returns all values that were sent for a parameter, which may be repeated. */
+    public List<String> all(Parameter parameter) {
+        return parameters.getOrDefault(parameter.name(), List.of());
+    }
+
+    /** Returns a number. Throws if it is out of the parameter's range. */
+    public int number(Parameter parameter) throws Refused {
+        try {
+            int number = Integer.parseInt(String.valueOf(text(parameter)));
+            if (parameter.values() instanceof Parameter.Range(int min, int max) && number >= min && number <= max) {
+                return number;
+            }
+        } catch (NumberFormatException e) {
+            // refused below
+        }
+        throw parameter.refused();
+    }
+
+    /** Returns one of the parameter's words. Throws if it is another one. */
+    public String choice(Parameter parameter) throws Refused {
+        String text = String.valueOf(text(parameter));
+        if (parameter.values() instanceof Parameter.Choice(List<String> words) && words.contains(text)) {
+            return text;
+        }
+        throw parameter.refused();
+    }
+
+    /** Returns the scope of the request, which is the whole swarm by default. */
+    public Scope scope() throws Refused {
+        return Scope.valueOf(choice(Parameter.SCOPE).toUpperCase(Locale.ROOT));
+    }
+
+    /** Decodes what stands in the path for the name in braces. A slash in it needs no escape. */
+    public byte[] key() throws Refused {
+        int begins = route == null ? 0 : route.prefix().length();
+        int suffix =
+                route == null || begins == path.length() ? 0 : route.suffix().length();
+        return percentDecoded(path.substring(begins, path.length() - suffix));
+    }
+
+    private static byte[] percentDecoded(String text) throws Refused {
+        byte[] raw = text.getBytes(StandardCharsets.UTF_8);
+        ByteArrayOutputStream out = new ByteArrayOutputStream(raw.length);
+        for (int i = 0; i < raw.length; i++) {
+            if (raw[i] != '%') {
+                out.write(raw[i]);
+                continue;
+            }
+            boolean whole = i + 2 < raw.length;
+            int high = whole ? Character.digit(raw[i + 1], 16) : -1;
+            int low = whole ? Character.digit(raw[i + 2], 16) : -1;
+            if (high < 0 || low < 0) {
+                throw new Refused(Problem.badRequest("a % in the path must be followed by two hexadecimal digits"));
+            }
+            out.write(high << 4 | low);
+            i += 2;
+        }
+        return out.toByteArray();
+    }
+}

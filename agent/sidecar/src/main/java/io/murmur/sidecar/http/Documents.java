@@ -1,0 +1,54 @@
+package io.murmur.sidecar.http;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes values for the API's JSON documents. Each feature declares its documents as records in a class named
+ * {@code ...Documents}, whose comments become the descriptions in {@code docs/openapi.yaml}.
+ */
+public final class Documents {
+    /** Marks bytes that are shown in Base64. */
+    public static final String BASE64 = "base64:";
+
+    private Documents() {}
+
+    /** Shows bytes as text, or in Base64 if they are not UTF-8. Two values never look the same. */
+    public static String forPeople(byte[] value) {
+        String text = text(value);
+        return text == null ? BASE64 + base64(value) : unmistakable(text);
+    }
+
+    /** Shows a text in Base64 if it could be taken for Base64 otherwise. */
+    public static String unmistakable(String text) {
+        return text.startsWith(BASE64) ? BASE64 + base64(text.getBytes(StandardCharsets.UTF_8)) : text;
+    }
+
+    public static String hex(long id) {
+        return HexFormat.of().toHexDigits(id);
+    }
+
+    public static String base64(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    public static String lower(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    public static @Nullable String text(byte[] bytes) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.murmur.sidecar.http;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The threads that answer requests. Each request gets a virtual thread, but health requests have threads of their own. Long
+ * answers may occupy the few real threads below all virtual ones, and a supervisor takes an agent for dead that answers late.
+ */
+final class RequestThreads implements AutoCloseable {
+    private static final int HEALTH_THREADS = 4;
+    private static final int IDLE_SECONDS = 30;
+
+    private final ExecutorService others = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService health = health();
+
+    private static ExecutorService health() {
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                HEALTH_THREADS,
+                HEALTH_THREADS,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name("murmur-health-", 0).factory());
+        threads.allowCoreThreadTimeOut(true);
+        return threads;
+    }
+
+    void execute(ApiRequest request, Runnable task) {
+        (request.path().startsWith(Route.HEALTH) ? health : others).execute(task);
+    }
+
+    /** Waits a moment for current requests. They are not interrupted, because one may be reading the agent's store. */
+    @Override
+    public void close() {
+        others.shutdown();
+        health.shutdown();
+        try {
+            var _ = others.awaitTermination(1, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

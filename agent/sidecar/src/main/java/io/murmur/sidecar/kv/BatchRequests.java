@@ -1,0 +1,110 @@
+package io.murmur.sidecar.kv;
+
+import static io.murmur.sidecar.http.Parameter.PREFIX;
+import static io.murmur.sidecar.http.Parameter.SCOPE;
+import static io.murmur.sidecar.http.Parameter.WRITERS;
+import static io.murmur.sidecar.http.ProblemKind.WRITING;
+
+import io.murmur.protocol.agent.EntryDraft;
+import io.murmur.protocol.agent.JointOutcome;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.kv.BatchDocuments.ChangesDocument;
+import io.murmur.sidecar.kv.BatchDocuments.DeletedDocument;
+import io.murmur.sidecar.kv.BatchDocuments.WrittenDocument;
+import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.node.Condition;
+import io.murmur.sidecar.node.GuardedDraft;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.node.View;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Answers requests that change several keys. */
+final class BatchRequests {
+    /** The most keys that one request deletes. It takes an agent a second or two. */
+    private static final int DELETED_MAX = 4_096;
+
+    private final Node node;
+    private final Entries entries;
+    private final RequestKeys keys;
+    private final ChangeReader reader;
+
+    BatchRequests(Node node, Entries entries, RequestKeys keys) {
+        this.node = node;
+        this.entries = entries;
+        this.keys = keys;
+        this.reader = new ChangeReader(node, keys);
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.post("/v1/entries", this::write)
+                        .does("Writes and deletes up to 128 entries together: all of them, or none.")
+                        .reads(ChangesDocument.class)
+                        .tells(WrittenDocument.class)
+                        .refuses(WRITING)
+                        .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER, ProblemKind.RESERVED),
+                Route.delete("/v1/entries", this::delete)
+                        .does(
+                                "Deletes all entries whose keys begin with a `prefix`, or that only `writers` may write. One request deletes up to 4,096.")
+                        .takes(SCOPE, WRITERS, PREFIX)
+                        .tells(DeletedDocument.class)
+                        .refuses(WRITING)
+                        .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER));
+    }
+
+    private ApiResponse write(ApiRequest request) throws Refused {
+        List<EntryDocument> written = written(reader.read(request.body()), request).stream()
+                .map(entries::document)
+                .toList();
+        return ApiResponse.json(200, new WrittenDocument(written))
+                .wrote(written.stream().map(EntryDocument::label).toList());
+    }
+
+    private List<Entry> written(List<GuardedDraft> drafts, ApiRequest request) throws Refused {
+        return switch (Entries.patiently(node.write(drafts, request.creation()))) {
+            case JointOutcome.Written(List<Entry> made) -> made;
+            case JointOutcome.Refused(Refusal reason, int draft) ->
+                throw new Refused(drafts.size() > 1 ? entries.refusal(reason).of(draft) : entries.refusal(reason));
+        };
+    }
+
+    private ApiResponse delete(ApiRequest request) throws Refused {
+        Scope scope = request.scope();
+        KeyPrefixes prefixes = keys.prefixes(request);
+        if (prefixes.areOpen()) {
+            throw new Refused(Problem.badRequest("name a prefix that is not empty, or writers"));
+        }
+        List<GuardedDraft> drafts = new ArrayList<>();
+        View view = node.view();
+        view.of(scope).forEach(scope, entry -> {
+            byte[] key = entry.keyBytes();
+            if (drafts.size() <= DELETED_MAX
+                    && prefixes.begin(key)
+                    && view.isShown(entry)
+                    && !Entries.isReserved(entry)) {
+                EntryDraft draft = new EntryDraft(Bytes.of(key), new EntryDraft.Deletion(), scope);
+                drafts.add(new GuardedDraft(draft, Condition.NONE));
+            }
+        });
+        int deleted = Math.min(drafts.size(), DELETED_MAX);
+        for (int from = 0; from < deleted; from += ChangeReader.CHANGES_MAX) {
+            int to = Math.min(deleted, from + ChangeReader.CHANGES_MAX);
+            try {
+                var _ = written(drafts.subList(from, to), request);
+            } catch (Refused e) {
+                throw from == 0 ? e : new Refused(e.problem().after(from + " keys were deleted before"));
+            }
+        }
+        return ApiResponse.json(200, new DeletedDocument(deleted, drafts.size() > DELETED_MAX));
+    }
+}

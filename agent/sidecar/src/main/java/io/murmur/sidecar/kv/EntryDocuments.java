@@ -1,0 +1,190 @@
+package io.murmur.sidecar.kv;
+
+import static io.murmur.sidecar.http.Documents.BASE64;
+import static io.murmur.sidecar.http.Documents.base64;
+import static io.murmur.sidecar.http.Documents.hex;
+import static io.murmur.sidecar.http.Documents.lower;
+import static io.murmur.sidecar.http.Documents.text;
+import static io.murmur.sidecar.http.Documents.unmistakable;
+
+import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.gossip.Convergence;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
+import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.state.Writer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON documents about entries and their proofs. */
+public final class EntryDocuments {
+    private EntryDocuments() {}
+
+    /**
+     * An entry.
+     *
+     * @param key the key as text; absent if the key is not UTF-8
+     * @param keyBase64 the key in Base64; present only if it is not UTF-8
+     * @param kind {@code inline} for a short value, {@code reference} for a long one, {@code tombstone} for a deleted key
+     * @param value the value as text; absent if it is long, deleted or not UTF-8
+     * @param valueBase64 the value in Base64; present only if it is short and not UTF-8
+     * @param reference the hash of a long value
+     * @param referenceBytes the length of a long value
+     * @param scope {@code swarm}, {@code group} or {@code agent}
+     * @param version milliseconds since the Unix epoch, a dot, and a counter
+     * @param writtenMillis when it was written, in milliseconds since the Unix epoch
+     * @param owner the id of the agent that wrote it
+     * @param contentHash the hash that the owner signed and a proof shows
+     * @param writers the identities of the only agents that may write the key; absent if anybody may
+     * @param name the name in a key with writers as text; absent if it is not UTF-8
+     * @param nameBase64 the name in a key with writers in Base64; present only if it is not UTF-8
+     * @param endsMillis when it ends by itself, in milliseconds since the Unix epoch; absent if no time is set
+     * @param lifetime {@code owner} if it ends with the agent that wrote it; absent otherwise
+     */
+    public record EntryDocument(
+            @Nullable String key,
+            @Nullable String keyBase64,
+            String kind,
+            @Nullable String value,
+            @Nullable String valueBase64,
+            @Nullable String reference,
+            @Nullable Long referenceBytes,
+            String scope,
+            String version,
+            long writtenMillis,
+            String owner,
+            String contentHash,
+            @Nullable List<String> writers,
+            @Nullable String name,
+            @Nullable String nameBase64,
+            @Nullable Long endsMillis,
+            @Nullable String lifetime) {
+        static EntryDocument of(Entry entry) {
+            return of(entry, KeyEnds.NONE);
+        }
+
+        public static EntryDocument of(Entry entry, KeyEnds ends) {
+            String key = text(entry.keyBytes());
+            boolean inline = entry.kind() == Kind.INLINE;
+            boolean reference = entry.kind() == Kind.REFERENCE;
+            String value = inline ? text(entry.value()) : null;
+            OwnedName owned = OwnedName.read(entry.keyBytes());
+            String name = owned == null ? null : text(owned.name());
+            return new EntryDocument(
+                    key,
+                    key == null ? base64(entry.keyBytes()) : null,
+                    lower(entry.kind()),
+                    value,
+                    inline && value == null ? base64(entry.value()) : null,
+                    reference ? entry.reference().hex() : null,
+                    reference ? entry.referenceBytes() : null,
+                    lower(entry.scope()),
+                    Version.text(entry.version()),
+                    Version.millis(entry.version()),
+                    hex(entry.owner()),
+                    entry.contentHash().hex(),
+                    owned == null
+                            ? null
+                            : owned.writers().stream().map(Writer::hex).toList(),
+                    name,
+                    owned != null && name == null ? base64(owned.name()) : null,
+                    ends.endMillis(entry) == 0 ? null : ends.endMillis(entry),
+                    ends.isAsOwner(entry) ? "owner" : null);
+        }
+
+        /** Returns what is left of the entry after its end. */
+        public EntryDocument deleted() {
+            return new EntryDocument(
+                    key,
+                    keyBase64,
+                    lower(Kind.TOMBSTONE),
+                    null,
+                    null,
+                    null,
+                    null,
+                    scope,
+                    version,
+                    writtenMillis,
+                    owner,
+                    contentHash,
+                    writers,
+                    name,
+                    nameBase64,
+                    null,
+                    null);
+        }
+
+        /** Returns the key for people, or the name in a key with writers. */
+        public String label() {
+            if (writers != null) {
+                return name != null ? unmistakable(name) : BASE64 + nameBase64;
+            }
+            return key != null ? unmistakable(key) : BASE64 + keyBase64;
+        }
+
+        /** Returns the value for people. */
+        public String content() {
+            if (value != null) {
+                return unmistakable(value);
+            }
+            return valueBase64 != null ? BASE64 + valueBase64 : reference != null ? "-> " + reference : "";
+        }
+    }
+
+    /**
+     * A page of entries.
+     *
+     * @param entries in the order of their keys
+     * @param next the parameter {@code after} for the next page; absent on the last page
+     */
+    public record EntriesDocument(
+            List<EntryDocument> entries, @Nullable String next) {}
+
+    /**
+     * Everything that a stranger needs to check what this agent holds under a key.
+     *
+     * @param verdict {@code present}; {@code deleted} if the entry is a tombstone; {@code absent} if there is no entry
+     * @param keyBase64 the key in Base64
+     * @param scope of the key
+     * @param place in the trie: the hash of the key, with its first bit set unless the scope is {@code swarm}
+     * @param under the root that the proof leads to: {@code state} or {@code swarm}
+     * @param root to compare with a root from elsewhere; all agents that agree have the same swarm root
+     * @param proof the encoded proof in Base64
+     * @param proofBytes the length of the encoded proof
+     * @param entry the encoded entry in Base64, with its owner's signature; absent if there is no entry
+     * @param content the same entry, to read; absent if there is no entry
+     * @param ended {@code true} if the entry has ended by itself, so that readers do not see it any more. It can be proved until
+     *     it is deleted, some seconds later or when all members are there again; absent otherwise
+     */
+    public record ProofDocument(
+            String verdict,
+            String keyBase64,
+            String scope,
+            String place,
+            String under,
+            String root,
+            String proof,
+            int proofBytes,
+            @Nullable String entry,
+            @Nullable EntryDocument content,
+            @Nullable Boolean ended) {
+        ProofDocument over() {
+            return new ProofDocument(
+                    verdict, keyBase64, scope, place, under, root, proof, proofBytes, entry, content, true);
+        }
+    }
+
+    /**
+     * How far the swarm agrees on an entry.
+     *
+     * @param share the estimated share of live agents that hold the entry, 0 to 1
+     * @param samples the number of agents that the estimate rests on
+     * @param ageMillis milliseconds since the entry was written
+     */
+    public record ConvergenceDocument(double share, int samples, long ageMillis) {
+        static ConvergenceDocument of(Convergence.Estimate estimate) {
+            return new ConvergenceDocument(estimate.share(), estimate.samples(), estimate.ageNanos() / 1_000_000);
+        }
+    }
+}

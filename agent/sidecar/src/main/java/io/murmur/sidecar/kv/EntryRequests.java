@@ -1,0 +1,90 @@
+package io.murmur.sidecar.kv;
+
+import io.murmur.config.Span;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.node.Node;
+
+/** Answers requests to read, write or delete the entry of one key, with their conditions. */
+final class EntryRequests {
+    private final Entries entries;
+    private final RequestKeys keys;
+    private final Node node;
+
+    EntryRequests(Node node, Entries entries, RequestKeys keys) {
+        this.node = node;
+        this.entries = entries;
+        this.keys = keys;
+    }
+
+    ApiResponse read(ApiRequest request) throws Refused {
+        Entry entry = entries.get(keys.read(request), request.scope());
+        ApiResponse response = Preconditions.of(request).isKnown(entry)
+                ? ApiResponse.notModified()
+                : request.accepts("application/octet-stream")
+                        ? ApiResponse.bytes(entries.value(entry))
+                        : ApiResponse.json(200, entries.document(entry));
+        return response.with("ETag", Preconditions.tag(entry));
+    }
+
+    ApiResponse put(ApiRequest request) throws Refused {
+        Spreading spreading = Spreading.of(request);
+        Entry written = entries.put(
+                keys.written(request),
+                request.body(),
+                request.scope(),
+                Lifetimes.of(request, node),
+                Preconditions.of(request),
+                request.creation());
+        ApiResponse answer = ApiResponse.json(200, entries.document(written)).with("ETag", Preconditions.tag(written));
+        return spread(written, spreading, answer);
+    }
+
+    ApiResponse delete(ApiRequest request) throws Refused {
+        Spreading spreading = Spreading.of(request);
+        Entry deleted =
+                entries.delete(keys.written(request), request.scope(), Preconditions.of(request), request.creation());
+        return spread(deleted, spreading, ApiResponse.json(200, EntryDocument.of(deleted)));
+    }
+
+    /** Answers when enough agents hold what was written. If they do not in time, it is written all the same. */
+    private ApiResponse spread(Entry written, Spreading spreading, ApiResponse answer) {
+        try {
+            entries.spread(written, spreading.copies, spreading.within);
+            return answer.wrote(written);
+        } catch (Refused e) {
+            return ApiResponse.problem(e.problem()).wrote(written);
+        }
+    }
+
+    /** The number of agents that must hold the entry before the answer, and the time that this may take. */
+    private record Spreading(int copies, Span within) {
+        private static final Span WITHIN_MAX = Span.parse("1m");
+
+        static Spreading of(ApiRequest request) throws Refused {
+            int copies = request.number(Parameter.COPIES);
+            if (copies > 1 && request.scope() == Scope.AGENT) {
+                throw new Refused(Problem.badRequest("keys of scope agent have one copy"));
+            }
+            return new Spreading(copies, within(String.valueOf(request.text(Parameter.WITHIN))));
+        }
+
+        private static Span within(String text) throws Refused {
+            try {
+                Span within = Span.parse(text);
+                if (within.nanos() <= WITHIN_MAX.nanos()) {
+                    return within;
+                }
+            } catch (IllegalArgumentException | ArithmeticException e) {
+                // refused below
+            }
+            throw new Refused(Problem.badRequest("within must be a time such as 500ms, up to " + WITHIN_MAX));
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.murmur.sidecar.kv;
+
+import static io.murmur.sidecar.http.Parameter.AFTER;
+import static io.murmur.sidecar.http.Parameter.COPIES;
+import static io.murmur.sidecar.http.Parameter.IF_MATCH;
+import static io.murmur.sidecar.http.Parameter.IF_NONE_MATCH;
+import static io.murmur.sidecar.http.Parameter.LIFETIME;
+import static io.murmur.sidecar.http.Parameter.LIMIT;
+import static io.murmur.sidecar.http.Parameter.PREFIX;
+import static io.murmur.sidecar.http.Parameter.SCOPE;
+import static io.murmur.sidecar.http.Parameter.TTL;
+import static io.murmur.sidecar.http.Parameter.UNDER;
+import static io.murmur.sidecar.http.Parameter.WITHIN;
+import static io.murmur.sidecar.http.Parameter.WRITERS;
+import static io.murmur.sidecar.http.ProblemKind.ELSEWHERE;
+import static io.murmur.sidecar.http.ProblemKind.KEY_OWNER;
+import static io.murmur.sidecar.http.ProblemKind.KEY_SIZE;
+import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
+import static io.murmur.sidecar.http.ProblemKind.NOT_RUNNING;
+import static io.murmur.sidecar.http.ProblemKind.PRECONDITION;
+import static io.murmur.sidecar.http.ProblemKind.RESERVED;
+import static io.murmur.sidecar.http.ProblemKind.WRITING;
+
+import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
+import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
+import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
+import io.murmur.sidecar.node.Node;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The routes that read, write, list and prove entries. */
+public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implements Feature {
+    @Override
+    public List<Route> routes() {
+        return Stream.of(ofEntries(), new BatchRequests(node, entries, keys).routes(), ofProofs())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<Route> ofEntries() {
+        EntryRequests keyed = new EntryRequests(node, entries, keys);
+        return List.of(
+                Route.get("/v1/entries", this::list)
+                        .does(
+                                "Lists entries in the order of their keys. Those that agents write by themselves are shown only for a `prefix` or `writers`.")
+                        .takes(SCOPE, WRITERS, PREFIX, LIMIT, AFTER)
+                        .tells(EntriesDocument.class)
+                        .refuses(NOT_FOUND),
+                Route.get("/v1/entries/{key}", keyed::read)
+                        .does("Reads an entry, or its value alone for `Accept: application/octet-stream`.")
+                        .takes(SCOPE, WRITERS, IF_MATCH, IF_NONE_MATCH)
+                        .tells(EntryDocument.class)
+                        .tells(200, "application/octet-stream", null)
+                        .tells(304, "", null)
+                        .refuses(KEY_SIZE, NOT_FOUND, PRECONDITION, ELSEWHERE, NOT_RUNNING),
+                Route.put("/v1/entries/{key}", keyed::put)
+                        .does("Writes the body as the value of a key.")
+                        .readsBytes()
+                        .takes(SCOPE, WRITERS, TTL, LIFETIME, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
+                        .tells(EntryDocument.class)
+                        .refuses(WRITING)
+                        .refuses(NOT_FOUND, KEY_OWNER, RESERVED),
+                Route.delete("/v1/entries/{key}", keyed::delete)
+                        .does("Deletes an entry.")
+                        .takes(SCOPE, WRITERS, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
+                        .tells(EntryDocument.class)
+                        .refuses(WRITING)
+                        .refuses(NOT_FOUND, KEY_OWNER, RESERVED));
+    }
+
+    private List<Route> ofProofs() {
+        return List.of(
+                Route.get("/v1/proofs/{key}", this::proof)
+                        .does("Proves what is under a key, or that nothing is.")
+                        .takes(SCOPE, WRITERS, UNDER)
+                        .tells(ProofDocument.class)
+                        .refuses(KEY_SIZE, NOT_FOUND),
+                Route.get("/v1/convergence/{key}", this::convergence)
+                        .does("Estimates how far the swarm agrees on an entry.")
+                        .takes(SCOPE, WRITERS)
+                        .tells(ConvergenceDocument.class)
+                        .refuses(KEY_SIZE, NOT_FOUND, NOT_RUNNING));
+    }
+
+    private ApiResponse list(ApiRequest request) throws Refused {
+        int max = request.number(LIMIT);
+        return ApiResponse.json(200, entries.list(request.scope(), keys.prefixes(request), after(request), max));
+    }
+
+    private static byte @Nullable [] after(ApiRequest request) throws Refused {
+        String after = request.text(AFTER);
+        try {
+            return after == null ? null : HexFormat.of().parseHex(after);
+        } catch (IllegalArgumentException e) {
+            throw new Refused(Problem.badRequest("after must be the \"next\" of the page before"));
+        }
+    }
+
+    private ApiResponse proof(ApiRequest request) throws Refused {
+        return ApiResponse.json(200, entries.proof(keys.read(request), request.scope(), under(request)));
+    }
+
+    /** Returns the root that the proof leads to: that of the agent's state, or the one that all groups share. */
+    private static Scope under(ApiRequest request) throws Refused {
+        return request.choice(UNDER).equals("swarm") ? Scope.SWARM : Scope.GROUP;
+    }
+
+    private ApiResponse convergence(ApiRequest request) throws Refused {
+        return ApiResponse.json(200, entries.convergence(keys.read(request), request.scope()));
+    }
+}

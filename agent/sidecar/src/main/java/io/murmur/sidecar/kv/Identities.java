@@ -1,0 +1,79 @@
+package io.murmur.sidecar.kv;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Writer;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.security.OwnerKey;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the whole identities of agents, of which members tell each other only the ids. An entry has that of its writer in its
+ * seal. A member that has written nothing is asked.
+ */
+final class Identities {
+    private static final int KNOWN_MAX = 10_000;
+    private static final int PATIENCE_SECONDS = 3;
+
+    private final Node node;
+    private final Cache<Long, Writer> known =
+            Caffeine.newBuilder().maximumSize(KNOWN_MAX).executor(Runnable::run).build();
+
+    Identities(Node node) {
+        this.node = node;
+    }
+
+    /** Returns the agent with an id; null if nothing tells more of it. */
+    @Nullable
+    Writer find(long id) {
+        if (id == node.writer().id()) {
+            return node.writer();
+        }
+        Writer found = known.getIfPresent(id);
+        if (found == null) {
+            Writer written = search(id);
+            found = written == null ? ask(id) : written;
+            if (found != null) {
+                known.put(id, found);
+            }
+        }
+        return found;
+    }
+
+    private @Nullable Writer search(long id) {
+        Hasher hasher = new Hasher();
+        for (Entry entry : node.view().state().trie()) {
+            Writer writer = entry.owner() == id ? writer(entry, hasher) : null;
+            if (writer != null) {
+                return writer;
+            }
+        }
+        return null;
+    }
+
+    private @Nullable Writer ask(long id) {
+        Member member = node.view().roster().find(id);
+        if (member == null || !member.status().live()) {
+            return null;
+        }
+        return node.writer(id)
+                .exceptionally(stopped -> null)
+                .completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    /** Returns the writer of an entry. Without a seal, only a key of its own tells more than its id. */
+    private static @Nullable Writer writer(Entry entry, Hasher hasher) {
+        Writer sealer = OwnerKey.sealerOf(entry, hasher);
+        if (sealer != null) {
+            return sealer;
+        }
+        OwnedName owned = OwnedName.read(entry.keyBytes());
+        return owned != null && owned.writers().size() == 1 ? owned.writers().getFirst() : null;
+    }
+}

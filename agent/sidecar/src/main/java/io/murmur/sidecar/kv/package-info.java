@@ -1,0 +1,5 @@
+/** Gossiped keys: reads, writes, batches, lists and proofs. */
+@NullMarked
+package io.murmur.sidecar.kv;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package io.murmur.sidecar.ledger;
+
+import io.murmur.config.Span;
+import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.ledger.backup.BackupSource;
+import io.murmur.ledger.backup.LedgerAdmin;
+import io.murmur.ledger.backup.LedgerRestore;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.ledger.BackupDocuments.ErasedReplicaDocument;
+import io.murmur.sidecar.ledger.BackupDocuments.ErasureDocument;
+import io.murmur.sidecar.ledger.BackupDocuments.RestoreDocument;
+import io.murmur.sidecar.ledger.BackupDocuments.RestoreRequestDocument;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+
+/** Answers one request for a backup, a restore or an erasure. */
+record BackupRequests(LedgerCalls calls, ApiRequest request) {
+
+    ApiResponse backup() throws Refused {
+        BackupSource source = calls.administer(LedgerAdmin::backup);
+        return ApiResponse.download(channel -> new BackupStream(source, channel).begin());
+    }
+
+    ApiResponse beginRestore() throws Refused {
+        RestoreRequestDocument wanted = restoreRequest();
+        LedgerRestore.Begun begun = calls.administer(admin ->
+                        admin.restore().begin(wanted.counter(), wanted.margin(), wanted.shardBytes(), wanted.replace()))
+                .orElseThrow(() -> new Refused(Problem.of(
+                        ProblemKind.IN_USE, "it has keys, sessions or an unfinished restore; nothing was changed")));
+        return ApiResponse.json(200, new RestoreDocument(HexFormat.of().toHexDigits(begun.id()), begun.version()));
+    }
+
+    private RestoreRequestDocument restoreRequest() throws Refused {
+        try {
+            RestoreRequestDocument wanted = Json.readStrictly(request.body(), RestoreRequestDocument.class);
+            if (wanted == null
+                    || wanted.shardBytes() == null
+                    || wanted.shardBytes().contains(null)) {
+                throw new IllegalArgumentException("shardBytes needs a number for each shard");
+            }
+            return wanted;
+        } catch (IllegalArgumentException e) {
+            throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+    }
+
+    ApiResponse load() throws Refused {
+        long id = LedgerCalls.id(LedgerCalls.name(request), "restore");
+        return calls.administer(admin -> {
+            admin.restore().load(id, request.body());
+            return ApiResponse.nothing();
+        });
+    }
+
+    ApiResponse finishRestore() throws Refused {
+        long id = LedgerCalls.id(LedgerCalls.name(request), "restore");
+        return calls.administer(admin -> {
+            admin.restore().finish(id);
+            return ApiResponse.nothing();
+        });
+    }
+
+    ApiResponse erase(Span usualDeadline) throws Refused {
+        Duration wait = request.sent(LedgerRoutes.DEADLINE) == null
+                ? Duration.ofNanos(usualDeadline.nanos())
+                : LedgerCalls.time(request, LedgerRoutes.DEADLINE, Duration.ofMillis(1), LedgerLimits.DEADLINE_MAX);
+        List<ErasedReplicaDocument> replicas = calls.administer(admin -> admin.erase(wait)).stream()
+                .map(outcome -> new ErasedReplicaDocument(
+                        outcome.shard(),
+                        outcome.agent(),
+                        outcome.obstacle().isEmpty(),
+                        outcome.obstacle().isEmpty() ? null : outcome.obstacle()))
+                .toList();
+        return ApiResponse.json(
+                200, new ErasureDocument(replicas.stream().allMatch(ErasedReplicaDocument::confirmed), replicas));
+    }
+}

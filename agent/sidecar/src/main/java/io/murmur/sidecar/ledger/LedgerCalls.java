@@ -1,0 +1,111 @@
+package io.murmur.sidecar.ledger;
+
+import io.murmur.config.Span;
+import io.murmur.ledger.api.Ledger;
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.ledger.backup.LedgerAdmin;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.http.Refused;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/**
+ * Calls the ledger for one request, and turns its failures into problems.
+ *
+ * @param ledger with the request's deadline and trace
+ */
+record LedgerCalls(LedgerHost host, Ledger ledger) {
+    static LedgerCalls of(LedgerHost host, ApiRequest request) throws Refused {
+        Ledger ledger = host.ledger();
+        return new LedgerCalls(
+                host,
+                request.sent(LedgerRoutes.DEADLINE) == null
+                        ? ledger
+                        : ledger.within(
+                                time(request, LedgerRoutes.DEADLINE, Duration.ofMillis(1), LedgerLimits.DEADLINE_MAX)));
+    }
+
+    /** Waits for an answer, and measures how long it takes. */
+    <T> T ask(Function<Ledger, CompletableFuture<T>> call) throws Refused {
+        long began = System.nanoTime();
+        String error = "";
+        try {
+            return call.apply(ledger).join();
+        } catch (CompletionException e) {
+            error = Documents.lower(LedgerException.of(e).reason());
+            throw refusal(e);
+        } finally {
+            host.requested(System.nanoTime() - began, error);
+        }
+    }
+
+    /** Waits for an answer whose time says nothing about the ledger, because other users decide it. */
+    <T> T await(Function<Ledger, CompletableFuture<T>> call) throws Refused {
+        try {
+            return call.apply(ledger).join();
+        } catch (CompletionException e) {
+            throw refusal(e);
+        }
+    }
+
+    /** Runs a part of a backup, a restore or an erasure. */
+    <T> T administer(Function<LedgerAdmin, T> call) throws Refused {
+        try {
+            return call.apply(host.admin());
+        } catch (LedgerException e) {
+            throw refusal(e);
+        }
+    }
+
+    /** Parses the id of a restore or a snapshot. */
+    static long id(String text, String of) throws Refused {
+        if (!text.matches("[0-9a-f]{16}")) {
+            throw new Refused(Problem.badRequest("the id of a " + of + " has 16 hexadecimal digits"));
+        }
+        return HexFormat.fromHexDigitsToLong(text);
+    }
+
+    private static Refused refusal(Throwable thrown) {
+        LedgerException failure = LedgerException.of(thrown);
+        ProblemKind kind = switch (failure.reason()) {
+            case INVALID -> ProblemKind.BAD_REQUEST;
+            case UNAVAILABLE -> ProblemKind.NO_QUORUM;
+            case OUTCOME_UNKNOWN -> ProblemKind.OUTCOME_UNKNOWN;
+            case BUSY -> ProblemKind.CONTENDED;
+            case FULL -> ProblemKind.FULL;
+            case NO_SESSION -> ProblemKind.NO_SESSION;
+            case COMPACTED -> ProblemKind.COMPACTED;
+        };
+        return new Refused(Problem.of(kind, failure.getMessage()));
+    }
+
+    /** Returns the name in a request's path. */
+    static String name(ApiRequest request) throws Refused {
+        String name = Documents.text(request.key());
+        if (name == null) {
+            throw new Refused(Problem.badRequest("names in the ledger are UTF-8"));
+        }
+        return name;
+    }
+
+    static Duration time(ApiRequest request, Parameter parameter, Duration min, Duration max) throws Refused {
+        try {
+            long nanos = Span.parse(String.valueOf(request.text(parameter))).nanos();
+            if (nanos >= min.toNanos() && nanos <= max.toNanos()) {
+                return Duration.ofNanos(nanos);
+            }
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            // refused below
+        }
+        throw new Refused(Problem.badRequest(parameter.name() + " must be a time from " + new Span(min.toNanos())
+                + " to " + new Span(max.toNanos())));
+    }
+}

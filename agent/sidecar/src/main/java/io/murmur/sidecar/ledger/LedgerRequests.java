@@ -1,0 +1,177 @@
+package io.murmur.sidecar.ledger;
+
+import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.ledger.api.LedgerPage;
+import io.murmur.ledger.api.LedgerProof;
+import io.murmur.ledger.api.LedgerResult;
+import io.murmur.ledger.api.LedgerStatus;
+import io.murmur.ledger.api.LedgerStep;
+import io.murmur.ledger.api.LedgerTrouble;
+import io.murmur.ledger.api.LedgerValue;
+import io.murmur.ledger.api.LedgerWatch;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.EventStream;
+import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeysDocument;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerProofDocument;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerStatusDocument;
+import io.murmur.sidecar.ledger.LedgerDocuments.ShardDocument;
+import io.murmur.sidecar.ledger.LedgerDocuments.TransactionResultDocument;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Answers one request about keys of the ledger. */
+record LedgerRequests(LedgerCalls calls, ApiRequest request) {
+    ApiResponse get() throws Refused {
+        String key = LedgerCalls.name(request);
+        LedgerValue found = calls.ask(ledger -> ledger.get(key));
+        if (!found.exists()) {
+            throw new Refused(Problem.notFound("the ledger has no such key"));
+        }
+        ApiResponse answer = request.accepts("application/octet-stream")
+                ? ApiResponse.bytes(found.value().toArray())
+                : ApiResponse.json(200, LedgerKeyDocument.of(found));
+        return tagged(answer, found);
+    }
+
+    ApiResponse put() throws Refused {
+        LedgerValue written = change(new LedgerStep.Put(LedgerCalls.name(request), Bytes.of(request.body())));
+        ApiResponse answer = ApiResponse.json(200, LedgerKeyDocument.bare(written));
+        answer.written = Long.toString(written.version());
+        return tagged(answer, written);
+    }
+
+    ApiResponse delete() throws Refused {
+        return ApiResponse.json(200, LedgerKeyDocument.bare(change(new LedgerStep.Delete(LedgerCalls.name(request)))));
+    }
+
+    private static ApiResponse tagged(ApiResponse answer, LedgerValue value) {
+        return answer.with("ETag", "\"" + value.version() + "\"");
+    }
+
+    private LedgerValue change(LedgerStep step) throws Refused {
+        List<LedgerStep> steps = LedgerSteps.guarded(request, step);
+        LedgerResult result = calls.ask(ledger -> ledger.transact(steps));
+        if (!result.committed()) {
+            throw new Refused(Problem.of(ProblemKind.PRECONDITION, result.reason()));
+        }
+        return result.last();
+    }
+
+    ApiResponse transact() throws Refused {
+        List<LedgerStep> steps = LedgerSteps.read(request.body());
+        LedgerResult result = calls.ask(ledger -> ledger.transact(steps));
+        if (!result.committed()) {
+            LedgerKeyDocument found = result(steps.get(result.refusedStep()), result.last());
+            return ApiResponse.json(
+                    200, new TransactionResultDocument(false, result.refusedStep(), result.reason(), List.of(found)));
+        }
+        List<LedgerKeyDocument> results = IntStream.range(0, steps.size())
+                .mapToObj(i -> result(steps.get(i), result.values().get(i)))
+                .toList();
+        ApiResponse answer = ApiResponse.json(200, new TransactionResultDocument(true, null, null, results));
+        answer.keys = steps.stream()
+                .filter(LedgerRequests::writes)
+                .map(LedgerStep::key)
+                .distinct()
+                .toList();
+        return answer;
+    }
+
+    private static LedgerKeyDocument result(LedgerStep step, LedgerValue value) {
+        return step instanceof LedgerStep.Get || value.value().length() > 0
+                ? LedgerKeyDocument.of(value)
+                : LedgerKeyDocument.bare(value);
+    }
+
+    private static boolean writes(LedgerStep step) {
+        return switch (step) {
+            case LedgerStep.Put _, LedgerStep.Delete _, LedgerStep.Add _, LedgerStep.Call _ -> true;
+            case LedgerStep.Get _, LedgerStep.ExpectVersion _, LedgerStep.ExpectValue _, LedgerStep.ExpectLock _ ->
+                false;
+        };
+    }
+
+    ApiResponse list() throws Refused {
+        int limit = Math.min(request.number(Parameter.LIMIT), LedgerLimits.PAGE_KEYS_MAX);
+        String prefix = text(LedgerRoutes.PREFIX);
+        String after = text(Parameter.AFTER);
+        String snapshot = text(LedgerRoutes.SNAPSHOT);
+        if (snapshot.isEmpty()) {
+            return page(calls.ask(ledger -> ledger.list(prefix, after, limit)), null);
+        }
+        long id = snapshot.equals("new")
+                ? calls.administer(admin -> admin.snapshot(prefix))
+                : LedgerCalls.id(snapshot, "snapshot");
+        return page(
+                calls.administer(admin -> admin.list(id, after, limit)),
+                HexFormat.of().toHexDigits(id));
+    }
+
+    private static ApiResponse page(LedgerPage page, @Nullable String snapshot) {
+        List<LedgerKeyDocument> keys =
+                page.values().stream().map(LedgerKeyDocument::of).toList();
+        return ApiResponse.json(
+                200, new LedgerKeysDocument(keys, page.more() ? keys.getLast().key() : null, page.cursor(), snapshot));
+    }
+
+    ApiResponse watch(long heartbeatNanos) throws Refused {
+        String prefix = text(LedgerRoutes.PREFIX);
+        String since =
+                Objects.requireNonNullElse(request.header(Parameter.LAST_EVENT_ID.name()), text(Parameter.SINCE));
+        LedgerWatch watch = calls.ask(ledger -> ledger.watch(prefix, since));
+        return ApiResponse.stream(channel -> {
+            LedgerStream stream = new LedgerStream(watch, new EventStream(channel));
+            stream.begin(heartbeatNanos);
+            return stream;
+        });
+    }
+
+    private String text(Parameter parameter) throws Refused {
+        if (request.all(parameter).size() > 1) {
+            throw new Refused(Problem.badRequest("the ledger takes one " + parameter.name()));
+        }
+        return Objects.requireNonNullElse(request.sent(parameter), "");
+    }
+
+    ApiResponse prove() throws Refused {
+        String key = LedgerCalls.name(request);
+        String version = request.sent(LedgerRoutes.VERSION);
+        if (version != null && !version.matches("[1-9][0-9]{0,17}")) {
+            throw new Refused(Problem.badRequest("version must be one that a write has given, from 1"));
+        }
+        LedgerProof proof =
+                calls.ask(ledger -> version == null ? ledger.prove(key) : ledger.prove(key, Long.parseLong(version)));
+        LedgerRoots.Anchor anchor = calls.host().roots().anchor(proof.root());
+        if (anchor == null) {
+            throw new Refused(Problem.of(
+                    ProblemKind.NOT_RUNNING,
+                    "it cannot write the shard's root into the gossiped state now; see `murmur health`"));
+        }
+        return ApiResponse.json(
+                200,
+                LedgerProofDocument.of(
+                        proof, Entries.prove(anchor.state(), anchor.entry().keyBytes(), Scope.SWARM, Scope.SWARM)));
+    }
+
+    ApiResponse status() {
+        LedgerStatus status = calls.host().inspect();
+        return ApiResponse.json(
+                200,
+                new LedgerStatusDocument(
+                        status.ledger(),
+                        status.shards().stream().map(ShardDocument::of).toList(),
+                        status.troubles().stream().map(LedgerTrouble::message).toList()));
+    }
+}

@@ -1,0 +1,121 @@
+package io.murmur.sidecar.ledger;
+
+import io.murmur.ledger.api.LedgerStep;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.ledger.LedgerDocuments.StepDocument;
+import io.murmur.sidecar.ledger.LedgerDocuments.TransactionDocument;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the steps that a request asks the ledger to take. */
+final class LedgerSteps {
+    private static final Pattern VERSION = Pattern.compile("\"(\\d{1,18})\"");
+
+    private LedgerSteps() {}
+
+    /** Returns a step behind the conditions of the request's headers. */
+    static List<LedgerStep> guarded(ApiRequest request, LedgerStep step) throws Refused {
+        String match = request.header(HttpHeaderNames.IF_MATCH);
+        String noneMatch = request.header(HttpHeaderNames.IF_NONE_MATCH);
+        if (match == null && noneMatch == null) {
+            return List.of(step);
+        }
+        if (match == null && "*".equals(noneMatch)) {
+            return List.of(new LedgerStep.ExpectVersion(step.key(), 0), step);
+        }
+        Matcher version = VERSION.matcher(String.valueOf(match));
+        if (noneMatch != null || !version.matches()) {
+            throw new Refused(
+                    Problem.badRequest("the ledger takes If-Match with one version in quotes, or If-None-Match: *"));
+        }
+        return List.of(new LedgerStep.ExpectVersion(step.key(), Long.parseLong(version.group(1))), step);
+    }
+
+    /** Reads the body of a transaction. */
+    static List<LedgerStep> read(byte[] body) throws Refused {
+        List<LedgerStep> steps = new ArrayList<>();
+        for (StepDocument step : documents(body)) {
+            try {
+                steps.add(step(step));
+            } catch (IllegalArgumentException e) {
+                throw new Refused(Problem.badRequest("steps[" + steps.size() + "]: " + e.getMessage()));
+            }
+        }
+        return steps;
+    }
+
+    private static List<StepDocument> documents(byte[] body) throws Refused {
+        try {
+            return given(Json.readStrictly(body, TransactionDocument.class).steps(), "steps");
+        } catch (IllegalArgumentException e) {
+            throw new Refused(Problem.badRequest("the body is no transaction: " + e.getMessage()));
+        }
+    }
+
+    private static LedgerStep step(StepDocument step) {
+        String key = given(given(step, "an object").key(), "key");
+        return switch (given(step.op(), "op")) {
+            case "get" -> only(0, step, new LedgerStep.Get(key));
+            case "delete" -> only(0, step, new LedgerStep.Delete(key));
+            case "put" -> only(1, step, new LedgerStep.Put(key, value(step, "value")));
+            case "add" -> only(1, step, new LedgerStep.Add(key, given(step.amount(), "amount")));
+            case "expect" -> only(1, step, expectation(step));
+            case "call" ->
+                only(2, step, new LedgerStep.Call(given(step.machine(), "machine"), key, value(step, "value")));
+            default -> throw new IllegalArgumentException("op must be get, put, delete, add, expect or call");
+        };
+    }
+
+    private static LedgerStep expectation(StepDocument step) {
+        if (step.version() != null) {
+            return new LedgerStep.ExpectVersion(step.key(), step.version());
+        }
+        return step.token() != null
+                ? new LedgerStep.ExpectLock(step.key(), step.token())
+                : new LedgerStep.ExpectValue(step.key(), value(step, "version, value or token"));
+    }
+
+    /** Refuses a field that has no effect. The writer of a put with a version would take it for a condition. */
+    private static LedgerStep only(int used, StepDocument step, LedgerStep read) {
+        long fields = Stream.<@Nullable Object>of(
+                        step.value(), step.valueBase64(), step.version(), step.token(), step.amount(), step.machine())
+                .filter(Objects::nonNull)
+                .count();
+        if (fields > used) {
+            throw new IllegalArgumentException(
+                    "it has more fields than " + step.op() + " takes; each condition is a step of its own");
+        }
+        return read;
+    }
+
+    private static Bytes value(StepDocument step, String needed) {
+        if (step.value() != null) {
+            return Bytes.of(step.value().getBytes(StandardCharsets.UTF_8));
+        }
+        String encoded = given(step.valueBase64(), needed);
+        try {
+            return Bytes.of(Base64.getDecoder().decode(encoded));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("valueBase64 is not Base64", e);
+        }
+    }
+
+    private static <T> T given(@Nullable T field, String name) {
+        if (field == null) {
+            throw new IllegalArgumentException("it needs " + name);
+        }
+        return field;
+    }
+}

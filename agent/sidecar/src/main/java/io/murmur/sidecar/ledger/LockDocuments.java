@@ -1,0 +1,61 @@
+package io.murmur.sidecar.ledger;
+
+import io.murmur.ledger.api.LedgerLock;
+import io.murmur.ledger.api.LedgerSession;
+import io.murmur.sidecar.http.Documents;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** What the API answers about sessions and locks. */
+public final class LockDocuments {
+    private LockDocuments() {}
+
+    /**
+     * An open session.
+     *
+     * @param session its id
+     * @param owner the name of the agent that opened it
+     * @param ttlMillis how long it lasts after each renewal
+     */
+    public record SessionDocument(String session, String owner, long ttlMillis) {
+        static SessionDocument of(LedgerSession session) {
+            return new SessionDocument(
+                    Documents.hex(session.id()), session.owner(), session.ttl().toMillis());
+        }
+    }
+
+    /**
+     * The sessions of the ledger.
+     *
+     * @param sessions all open ones
+     */
+    public record SessionsDocument(List<SessionDocument> sessions) {}
+
+    /**
+     * A lock, semaphore or leader key.
+     *
+     * @param lock its name
+     * @param permits how many sessions may hold it; 0 if it is not in use
+     * @param holders the sessions that do
+     * @param waiting how many sessions wait for it
+     */
+    public record LockDocument(String lock, int permits, List<PermitDocument> holders, int waiting) {}
+
+    /**
+     * A session's hold on a lock.
+     *
+     * @param session its id
+     * @param owner the name of the agent that opened the session
+     * @param token the fencing token, which is higher than that of every earlier holder
+     * @param value what the holder says of itself, such as its address
+     */
+    public record PermitDocument(String session, String owner, long token, String value) {
+        static PermitDocument of(LedgerLock.Holder holder) {
+            return new PermitDocument(
+                    Documents.hex(holder.session()),
+                    holder.owner(),
+                    holder.token(),
+                    new String(holder.value().toArray(), StandardCharsets.UTF_8));
+        }
+    }
+}

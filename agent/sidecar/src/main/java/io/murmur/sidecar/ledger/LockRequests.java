@@ -1,0 +1,99 @@
+package io.murmur.sidecar.ledger;
+
+import io.murmur.ledger.api.Ledger;
+import io.murmur.ledger.api.LedgerLimits;
+import io.murmur.ledger.api.LedgerLock;
+import io.murmur.ledger.api.LedgerSession;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
+import io.murmur.sidecar.ledger.LockDocuments.PermitDocument;
+import io.murmur.sidecar.ledger.LockDocuments.SessionDocument;
+import io.murmur.sidecar.ledger.LockDocuments.SessionsDocument;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Answers one request about sessions or locks. */
+record LockRequests(LedgerCalls calls, ApiRequest request) {
+    private static final Duration WAIT_MAX = Duration.ofHours(1);
+
+    ApiResponse sessions() throws Refused {
+        return ApiResponse.json(
+                200,
+                new SessionsDocument(calls.ask(Ledger::sessions).stream()
+                        .map(SessionDocument::of)
+                        .toList()));
+    }
+
+    ApiResponse open(String owner) throws Refused {
+        Duration ttl = LedgerCalls.time(request, LedgerRoutes.TTL, LedgerLimits.TTL_MIN, LedgerLimits.TTL_MAX);
+        boolean lockDelay = Boolean.parseBoolean(request.choice(LedgerRoutes.LOCK_DELAY));
+        long session = calls.ask(ledger -> ledger.openSession(ttl, lockDelay));
+        return ApiResponse.json(200, SessionDocument.of(new LedgerSession(session, owner, ttl)));
+    }
+
+    ApiResponse renew() throws Refused {
+        long session = session(LedgerCalls.name(request));
+        return ApiResponse.json(200, SessionDocument.of(calls.ask(ledger -> ledger.renewSession(session))));
+    }
+
+    ApiResponse end() throws Refused {
+        long session = session(LedgerCalls.name(request));
+        boolean force = Boolean.parseBoolean(request.choice(LedgerRoutes.FORCE));
+        calls.ask(ledger -> force ? ledger.closeSession(session) : ledger.revokeSession(session));
+        return ApiResponse.nothing();
+    }
+
+    ApiResponse holders() throws Refused {
+        String name = LedgerCalls.name(request);
+        LedgerLock lock = calls.ask(ledger -> ledger.lock(name));
+        return ApiResponse.json(
+                200,
+                new LockDocument(
+                        name,
+                        lock.permits(),
+                        lock.holders().stream().map(PermitDocument::of).toList(),
+                        lock.waiting()));
+    }
+
+    ApiResponse acquire() throws Refused {
+        String name = LedgerCalls.name(request);
+        long session = session(request.sent(LedgerRoutes.SESSION));
+        int permits = request.number(LedgerRoutes.PERMITS);
+        Duration wait = LedgerCalls.time(request, Parameter.WAIT, Duration.ZERO, WAIT_MAX);
+        if (Documents.text(request.body()) == null) {
+            throw new Refused(Problem.badRequest("the value of a lock is UTF-8"));
+        }
+        LedgerLock lock = calls.await(ledger -> ledger.acquire(name, session, permits, Bytes.of(request.body()), wait));
+        for (LedgerLock.Holder holder : lock.holders()) {
+            if (holder.session() == session) {
+                return ApiResponse.json(200, PermitDocument.of(holder));
+            }
+        }
+        String owners =
+                lock.holders().stream().map(LedgerLock.Holder::owner).distinct().collect(Collectors.joining(", "));
+        throw new Refused(Problem.of(ProblemKind.HELD, name + " is taken at " + owners));
+    }
+
+    ApiResponse release() throws Refused {
+        String name = LedgerCalls.name(request);
+        long session = session(request.sent(LedgerRoutes.SESSION));
+        calls.ask(ledger -> ledger.release(name, session));
+        return ApiResponse.nothing();
+    }
+
+    private static long session(@Nullable String id) throws Refused {
+        if (id == null || !id.matches("\\p{XDigit}{16}")) {
+            throw new Refused(Problem.badRequest("session must be an id that POST /v1/sessions has given"));
+        }
+        return HexFormat.fromHexDigitsToLong(id);
+    }
+}

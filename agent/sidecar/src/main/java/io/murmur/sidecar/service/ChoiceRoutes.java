@@ -1,0 +1,115 @@
+package io.murmur.sidecar.service;
+
+import io.murmur.protocol.choice.AgentChoice;
+import io.murmur.protocol.choice.ChoiceWish;
+import io.murmur.protocol.choice.Criterion;
+import io.murmur.protocol.choice.RankedAgent;
+import io.murmur.protocol.event.Audience;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Member;
+import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.Parameter.Choice;
+import io.murmur.sidecar.http.Parameter.Range;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.service.ChoiceDocuments.ChosenAgentsDocument;
+import io.murmur.sidecar.service.ChoiceDocuments.ChosenDocument;
+import io.murmur.sidecar.service.ChoiceDocuments.ScoreDocument;
+import io.murmur.sidecar.transport.Addresses;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Answers requests to choose agents for a task. */
+public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
+    private static final Parameter COUNT =
+            new Parameter("count", false, "How many agents.", new Range(1, ChoiceWish.COUNT_MAX), "1");
+    private static final Parameter BY = Parameter.query(
+            "by",
+            "What makes an agent better: `load`, `latency` or both with a comma between, each with its weight, such as"
+                    + " `load:3,latency`. Without it all are equally good.");
+    private static final Parameter SPREAD = new Parameter(
+            "spread",
+            false,
+            "With `zone` the agents are as far from each other as can be.",
+            new Choice("none", "zone"),
+            "none");
+    private static final Parameter TASK = Parameter.query(
+            "task",
+            "The name of the task. It decides between agents that are equally good, for each task in another way.");
+
+    private static final Pattern WEIGHTED = Pattern.compile("(load|latency)(?::(\\d{1,3}))?");
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.get("/v1/choose", this::choose)
+                .does("Chooses agents for a task. All agents with the same state and members choose the same.")
+                .takes(COUNT, BY, SPREAD, TASK, TagRoutes.ZONE, TagRoutes.WHERE)
+                .tells(ChosenAgentsDocument.class));
+    }
+
+    private ApiResponse choose(ApiRequest request) throws Refused {
+        Map<Criterion, Integer> weights = weights(request.text(BY));
+        String task = request.text(TASK);
+        boolean apart = request.choice(SPREAD).equals("zone");
+        ChoiceWish wish = new ChoiceWish(request.number(COUNT), weights, apart, task == null ? "" : task);
+        Audience audience = TagRoutes.audience(request);
+        View view = node.view();
+        List<Member> members =
+                Where.members(view.roster(), audience.zone(), TagRoutes.where(request), tags.services()::tags);
+
+        List<ChosenDocument> chosen = AgentChoice.of(members, tags.services()::condition, wish).stream()
+                .map(agent -> document(agent, wish))
+                .toList();
+        String root = view.state().root(new Hasher()).hex();
+        return ApiResponse.json(200, new ChosenAgentsDocument(chosen, members.size(), root));
+    }
+
+    private static ChosenDocument document(RankedAgent agent, ChoiceWish wish) {
+        Member member = agent.member();
+        List<ScoreDocument> why = new ArrayList<>();
+        agent.scores(wish)
+                .forEach((criterion, score) ->
+                        why.add(new ScoreDocument(criterion.name().toLowerCase(Locale.ROOT), share(score))));
+        return new ChosenDocument(
+                Documents.hex(member.id()),
+                member.name(),
+                member.zone().label(),
+                Addresses.text(member.address()),
+                share(agent.score()),
+                why);
+    }
+
+    private static double share(int score) {
+        return (double) score / Criterion.BEST;
+    }
+
+    private static Map<Criterion, Integer> weights(@Nullable String by) throws Refused {
+        Map<Criterion, Integer> weights = new EnumMap<>(Criterion.class);
+        for (String part : by == null ? List.<String>of() : Arrays.asList(by.split(",", -1))) {
+            Matcher weighted = WEIGHTED.matcher(part.strip());
+            int weight = !weighted.matches() ? 0 : weighted.group(2) == null ? 1 : Integer.parseInt(weighted.group(2));
+            if (weight < 1
+                    || weight > ChoiceWish.WEIGHT_MAX
+                    || weights.put(Criterion.valueOf(weighted.group(1).toUpperCase(Locale.ROOT)), weight) != null) {
+                throw new Refused(
+                        Problem.badRequest("by must be load, latency or both, each once, with weights from 1 to "
+                                + ChoiceWish.WEIGHT_MAX + " such as load:3,latency"));
+            }
+        }
+        return weights;
+    }
+}

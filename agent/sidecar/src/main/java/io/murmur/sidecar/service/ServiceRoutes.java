@@ -1,0 +1,248 @@
+package io.murmur.sidecar.service;
+
+import static io.murmur.sidecar.http.ProblemKind.FILE;
+import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
+import static io.murmur.sidecar.http.ProblemKind.REACH;
+import static io.murmur.sidecar.http.ProblemKind.SERVICES;
+import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
+import static io.murmur.sidecar.http.ProblemKind.WRITING;
+
+import io.murmur.config.ConfigException;
+import io.murmur.config.EncodingException;
+import io.murmur.config.HostPort;
+import io.murmur.config.ServiceSpec;
+import io.murmur.config.TextFile;
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.EventStream;
+import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.Parameter.Choice;
+import io.murmur.sidecar.http.Parameter.Range;
+import io.murmur.sidecar.http.Parameter.Text;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.service.ServiceDocuments.InstanceDocument;
+import io.murmur.sidecar.service.ServiceDocuments.InstancesDocument;
+import io.murmur.sidecar.service.ServiceDocuments.RegistrationDocument;
+import io.murmur.sidecar.service.ServiceDocuments.ServiceDocument;
+import io.murmur.sidecar.service.ServiceDocuments.ServicesDocument;
+import io.murmur.sidecar.service.ServiceDocuments.TargetDocument;
+import io.murmur.sidecar.service.Services.Search;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** What the API does with services. */
+public record ServiceRoutes(Node node, Services services, Entries entries) implements Feature {
+    private static final int ALL = 10_000;
+    private static final Search EVERYTHING = new Search(List.of(), true, false, ALL);
+
+    private static final Parameter ID =
+            new Parameter("id", false, "The id of the service, if that is not its name.", Text.ANY, null);
+    private static final Parameter HEALTH = new Parameter(
+            "health", false, "Which services: those that are `good`, or `any`.", new Choice("good", "any"), "good");
+    private static final Parameter ORDER = new Parameter(
+            "order",
+            false,
+            "The nearest first. Those that are equally near come in the same order each time, or `shuffled`.",
+            new Choice("nearest", "shuffled"),
+            "nearest");
+    private static final Parameter MOST =
+            new Parameter("most", false, "The most services to answer.", new Range(1, ALL), "100");
+    private static final Parameter SERVICE = new Parameter(
+            "service",
+            false,
+            "The service to scrape. May be there several times. By default that is `murmur-agent`, the agents with `services.metrics`.",
+            Text.ANY,
+            null);
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/services", request -> list())
+                        .does("Lists the services of the swarm.")
+                        .tells(ServicesDocument.class),
+                Route.get("/v1/services/{service}", request -> found(name(request), search(request)))
+                        .does("Finds a service.")
+                        .takes(TagRoutes.WHERE, HEALTH, ORDER, MOST)
+                        .tells(InstancesDocument.class),
+                Route.get("/v1/services/{service}/watch", this::watch)
+                        .does("Follows where a service is, as server-sent events.")
+                        .takes(TagRoutes.WHERE, HEALTH, ORDER, MOST)
+                        .tells(new Route.Event(
+                                "service",
+                                "Where the service is. The first event comes at once, the next after each change.",
+                                InstancesDocument.class))
+                        .refuses(WATCHERS),
+                Route.put("/v1/services/{service}", this::register)
+                        .does("Registers a service beside this agent, or replaces it.")
+                        .reads(RegistrationDocument.class)
+                        .tells(InstanceDocument.class)
+                        .refuses(WRITING)
+                        .refuses(REACH, FILE, SERVICES),
+                Route.delete("/v1/services/{service}", this::deregister)
+                        .does("Takes a service back.")
+                        .takes(ID)
+                        .tells(204, "", null)
+                        .refuses(WRITING)
+                        .refuses(NOT_FOUND, FILE),
+                Route.post("/v1/services/{service}/beat", this::beat)
+                        .does("Says that a service with a `ttl` is alive.")
+                        .takes(ID)
+                        .tells(204, "", null)
+                        .refuses(NOT_FOUND),
+                Route.get("/v1/targets", this::targets)
+                        .does("Lists services for Prometheus, as its `http_sd_configs` read them, healthy or not.")
+                        .takes(SERVICE)
+                        .tellsListOf(TargetDocument.class)
+                        .refuses(ProblemKind.JOINING));
+    }
+
+    // --- the swarm's ------------------------------------------------------------------------------------------------
+
+    private ApiResponse list() {
+        List<ServiceDocument> all = new ArrayList<>();
+        for (String name : services.names()) {
+            List<Instance> instances = services.find(name, EVERYTHING);
+            int healthy = (int) instances.stream().filter(Instance::healthy).count();
+            all.add(new ServiceDocument(name, healthy, instances.size()));
+        }
+        return ApiResponse.json(200, new ServicesDocument(all));
+    }
+
+    private static Search search(ApiRequest request) throws Refused {
+        return new Search(
+                TagRoutes.where(request),
+                request.choice(HEALTH).equals("any"),
+                request.choice(ORDER).equals("shuffled"),
+                request.number(MOST));
+    }
+
+    private ApiResponse found(String name, Search search) {
+        return ApiResponse.json(200, document(services, name, search));
+    }
+
+    static InstancesDocument document(Services services, String name, Search search) {
+        return new InstancesDocument(
+                name,
+                services.find(name, search).stream().map(InstanceDocument::of).toList());
+    }
+
+    private ApiResponse watch(ApiRequest request) throws Refused {
+        String name = name(request);
+        Search search = search(request);
+        long heartbeatNanos = node.config().api().heartbeat().nanos();
+        return ApiResponse.stream(channel -> {
+            ServiceWatch watch = new ServiceWatch(services, name, search, new EventStream(channel));
+            watch.begin(heartbeatNanos);
+            return watch;
+        });
+    }
+
+    private ApiResponse targets(ApiRequest request) throws Refused {
+        if (!node.hasJoined()) {
+            // Prometheus keeps its targets after an error, but takes an empty list as true.
+            throw new Refused(Problem.of(ProblemKind.JOINING, "no seed has answered this agent yet"));
+        }
+        List<String> names = request.all(SERVICE);
+        return ApiResponse.json(
+                200,
+                (names.isEmpty() ? List.of(Services.AGENTS) : names)
+                        .stream()
+                                .flatMap(name -> services.find(name, EVERYTHING).stream())
+                                .map(this::target)
+                                .toList());
+    }
+
+    private TargetDocument target(Instance one) {
+        Map<String, String> labels = new TreeMap<>();
+        labels.put("__meta_murmur_service", one.spec().name());
+        labels.put("__meta_murmur_service_id", one.spec().ownId());
+        labels.put("__meta_murmur_agent", one.agent());
+        labels.put("__meta_murmur_agent_id", Documents.hex(one.owner()));
+        labels.put("__meta_murmur_zone", one.zone().label());
+        labels.put("__meta_murmur_healthy", Boolean.toString(one.healthy()));
+        Map<String, String> tags = new TreeMap<>(services.tags(one.owner()).values());
+        tags.putAll(one.spec().tags().values());
+        tags.forEach((name, value) -> labels.put("__meta_murmur_tag_" + name.replaceAll("[^A-Za-z0-9_]", "_"), value));
+        String place = new HostPort(one.spec().address(), one.spec().port()).toString();
+        return new TargetDocument(List.of(place), labels);
+    }
+
+    // --- the agent's own --------------------------------------------------------------------------------------------
+
+    private static String name(ApiRequest request) throws Refused {
+        return new String(request.key(), StandardCharsets.UTF_8);
+    }
+
+    private static String label(ApiRequest request) throws Refused {
+        String name = name(request);
+        String id = request.text(ID);
+        return id == null || id.equals(name) ? name : name + "/" + id;
+    }
+
+    private ApiResponse register(ApiRequest request) throws Refused {
+        ServiceSpec service = read(request);
+        try {
+            entries.made(services.register(service));
+        } catch (ServiceRefusal e) {
+            throw refused(e);
+        }
+        for (Instance one : services.own()) {
+            if (one.spec().label().equals(service.label())) {
+                return ApiResponse.json(200, InstanceDocument.of(one));
+            }
+        }
+        throw new Refused(Problem.of(ProblemKind.NOT_RUNNING, "the service was taken back meanwhile"));
+    }
+
+    private static ServiceSpec read(ApiRequest request) throws Refused {
+        try {
+            return ServiceSpec.read(name(request), TextFile.decode(request.body()));
+        } catch (EncodingException e) {
+            throw new Refused(Problem.badRequest(e.about("the body")));
+        } catch (ConfigException | IllegalArgumentException e) {
+            throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private ApiResponse deregister(ApiRequest request) throws Refused {
+        try {
+            CompletableFuture<@Nullable Outcome> writing = services.deregister(label(request));
+            if (writing == null) {
+                throw new Refused(Problem.notFound("this agent has no service " + label(request)));
+            }
+            entries.made(writing);
+            return ApiResponse.nothing();
+        } catch (ServiceRefusal e) {
+            throw refused(e);
+        }
+    }
+
+    private ApiResponse beat(ApiRequest request) throws Refused {
+        if (!services.beat(label(request))) {
+            throw new Refused(Problem.notFound("this agent has no service " + label(request) + " with a ttl"));
+        }
+        return ApiResponse.nothing();
+    }
+
+    private static Refused refused(ServiceRefusal refusal) {
+        ProblemKind kind = switch (refusal.reason()) {
+            case REACH -> REACH;
+            case FILE -> FILE;
+            case MANY -> SERVICES;
+        };
+        return new Refused(Problem.of(kind, String.valueOf(refusal.getMessage())));
+    }
+}

@@ -1,0 +1,101 @@
+package io.murmur.sidecar.service;
+
+import static io.murmur.sidecar.http.ProblemKind.WRITING;
+
+import io.murmur.config.Tags;
+import io.murmur.config.TextFile;
+import io.murmur.protocol.event.Audience;
+import io.murmur.protocol.roster.Zone;
+import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.service.ServiceDocuments.TagsDocument;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** What the API does with the agent's tags. */
+public record TagRoutes(Services services, Entries entries) implements Feature {
+    public static final Parameter ZONE =
+            Parameter.query("zone", "Only agents of this zone, and of those within it, such as `eu-west/1a`.");
+    public static final Parameter WHERE = new Parameter(
+            "where",
+            false,
+            "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times.",
+            Parameter.Text.ANY,
+            null);
+
+    @Override
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/tags", request -> document())
+                        .does("Shows the tags of this agent.")
+                        .tells(TagsDocument.class),
+                Route.put("/v1/tags/{tag}", request -> {
+                            String name = text(request.key());
+                            String value =
+                                    TextFile.withoutMark(text(request.body())).strip();
+                            return change(tags -> tags.with(name, value));
+                        })
+                        .does(
+                                "Gives this agent a tag, until it starts again or reads other ones. The body is its value.")
+                        .readsBytes()
+                        .tells(TagsDocument.class)
+                        .refuses(WRITING),
+                Route.delete("/v1/tags/{tag}", request -> {
+                            String name = text(request.key());
+                            return change(tags -> tags.without(name));
+                        })
+                        .does("Takes a tag from this agent.")
+                        .tells(TagsDocument.class)
+                        .refuses(WRITING));
+    }
+
+    /** Returns the conditions of a request on tags. */
+    public static List<Where> where(ApiRequest request) throws Refused {
+        try {
+            return request.all(WHERE).stream()
+                    .flatMap(text -> Where.parseAll(text).stream())
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** Returns the agents that a request is for. */
+    public static Audience audience(ApiRequest request) throws Refused {
+        String zone = request.text(ZONE);
+        if (zone != null && (zone.isEmpty() || !Zone.isOne(zone))) {
+            throw new Refused(Problem.badRequest("zone must be labels between slashes, such as eu-west/1a"));
+        }
+        var _ = where(request); // throws if a condition makes no sense
+        String where = String.join(",", request.all(WHERE));
+        if (where.getBytes(StandardCharsets.UTF_8).length > Audience.WHERE_BYTES_MAX) {
+            throw new Refused(Problem.badRequest(
+                    "the conditions on tags have up to " + Audience.WHERE_BYTES_MAX + " bytes together"));
+        }
+        return new Audience(zone == null ? Zone.NONE : new Zone(zone), where);
+    }
+
+    private static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    private ApiResponse change(UnaryOperator<Tags> change) throws Refused {
+        try {
+            entries.made(services.retag(change));
+            return document();
+        } catch (IllegalArgumentException e) {
+            throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private ApiResponse document() {
+        return ApiResponse.json(200, new TagsDocument(services.ownTags().values()));
+    }
+}

@@ -1,0 +1,105 @@
+package io.murmur.sidecar.swarm;
+
+import io.murmur.hierarchical.group.Census;
+import io.murmur.hierarchical.tree.Summary;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.Version;
+import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.node.Counted;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.swarm.TreeDocuments.CountDocument;
+import org.jspecify.annotations.Nullable;
+
+/** Answers how many agents there are. A call may take a while and belongs on a virtual thread. */
+public final class Counts {
+    private final Node node;
+    private final Entries entries;
+
+    public Counts(Node node, Entries entries) {
+        this.node = node;
+        this.entries = entries;
+    }
+
+    /**
+     * Counts the swarm.
+     *
+     * @param key of an entry of the whole swarm, to count its holders as well; or null
+     */
+    public CountDocument count(byte @Nullable [] key) throws Refused {
+        if (key != null) {
+            entries.get(key, Scope.SWARM);
+        }
+        return switch (Entries.patiently(node.count())) {
+            case Counted.Answered(Census census) -> document(census, key);
+            case Counted.Flat _ -> flat(key);
+            case Counted.Unanswered _ ->
+                throw new Refused(Problem.of(
+                        ProblemKind.UNCOUNTED, "no leader that knows how many we are; try again a little later"));
+            case Counted.Busy _ ->
+                throw new Refused(Problem.of(
+                        ProblemKind.BUSY, "earlier questions wait for their answer; try again a little later"));
+        };
+    }
+
+    private CountDocument document(Census census, byte @Nullable [] key) throws Refused {
+        Summary summary = census.summary();
+        View view = node.view();
+        Entry entry = key == null ? null : entries.get(view, key, Scope.SWARM);
+        boolean same = root(view) == summary.root();
+        return new CountDocument(
+                summary.live(),
+                summary.groups(),
+                Documents.hex(summary.root()),
+                share(summary),
+                load(summary),
+                ageMillis(summary, node),
+                census.partial(),
+                census.height(),
+                census.reach(),
+                summary.missing(),
+                entry == null ? null : Version.text(entry.version()),
+                entry == null || !same ? null : Integer.valueOf(summary.holders()));
+    }
+
+    private CountDocument flat(byte @Nullable [] key) throws Refused {
+        View view = node.view();
+        Entry entry = key == null ? null : entries.get(view, key, Scope.SWARM);
+        return new CountDocument(
+                view.roster().live(),
+                1,
+                Documents.hex(root(view)),
+                null,
+                null,
+                null,
+                false,
+                0,
+                0,
+                0,
+                entry == null ? null : Version.text(entry.version()),
+                null);
+    }
+
+    private static long root(View view) {
+        return view.state().root(Scope.SWARM, new Hasher()).prefix();
+    }
+
+    /** Returns the share of the live agents that hold the root. */
+    static double share(Summary summary) {
+        return summary.live() == 0 ? 0 : (double) summary.holders() / summary.live();
+    }
+
+    static double load(Summary summary) {
+        return summary.live() == 0 ? 0 : (double) summary.loads() / Summary.LOAD_MAX / summary.live();
+    }
+
+    static long ageMillis(Summary summary, Node node) {
+        return Math.max(0, node.wallMillis(node.nowNanos()) - summary.asOfMillis());
+    }
+}

@@ -1,0 +1,66 @@
+package io.murmur.sidecar.swarm;
+
+import io.murmur.config.ProtocolSettings;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.sidecar.node.NetworkWatch;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.swarm.NetworkDocuments.NetworkDocument;
+import io.murmur.sidecar.swarm.NetworkDocuments.SettingDocument;
+import io.murmur.sidecar.swarm.NetworkDocuments.ZoneDocument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Sums up what an agent has seen of its network. */
+record NetworkReport(Node node) {
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    NetworkDocument now() {
+        Roster roster = node.view().roster();
+        NetworkWatch.Seen seen = node.network().seen();
+        Map<String, Integer> members = new TreeMap<>();
+        roster.forEach(member -> {
+            if (member.status().live()) {
+                members.merge(member.zone().label(), 1, Integer::sum);
+            }
+        });
+        Map<String, List<Double>> times = new TreeMap<>();
+        for (NetworkWatch.Answered answered : seen.answered()) {
+            Member peer = roster.find(answered.peer());
+            if (peer != null) {
+                times.computeIfAbsent(peer.zone().label(), _ -> new ArrayList<>())
+                        .add(answered.nanos() / NANOS_PER_MILLI);
+            }
+        }
+        List<ZoneDocument> zones = new ArrayList<>();
+        members.forEach((zone, count) -> zones.add(zone(zone, count, times.getOrDefault(zone, List.of()))));
+        int exchanges = seen.answered().size() + seen.unanswered();
+        return new NetworkDocument(
+                roster.live(),
+                node.config().agent().zone(),
+                zones,
+                exchanges,
+                loss(seen.answered().size(), exchanges),
+                seen.writesPerSecond(),
+                ProtocolSettings.of(node.config()).entrySet().stream()
+                        .map(setting -> new SettingDocument(setting.getKey(), setting.getValue()))
+                        .toList());
+    }
+
+    private static ZoneDocument zone(String zone, int members, List<Double> times) {
+        List<Double> sorted = times.stream().sorted().toList();
+        return new ZoneDocument(zone, members, sorted.size(), quantile(sorted, 0.5), quantile(sorted, 0.99));
+    }
+
+    private static @Nullable Double quantile(List<Double> sorted, double share) {
+        return sorted.isEmpty() ? null : sorted.get((int) Math.ceil(share * sorted.size()) - 1);
+    }
+
+    /** An exchange is answered if neither the question nor the answer is lost. */
+    private static @Nullable Double loss(int answered, int exchanges) {
+        return exchanges == 0 ? null : 1 - Math.sqrt((double) answered / exchanges);
+    }
+}

@@ -1,0 +1,112 @@
+package io.murmur.sidecar.swarm;
+
+import static io.murmur.sidecar.http.Parameter.WRITERS;
+import static io.murmur.sidecar.http.ProblemKind.BUSY;
+import static io.murmur.sidecar.http.ProblemKind.FLAT;
+import static io.murmur.sidecar.http.ProblemKind.IDENTITY;
+import static io.murmur.sidecar.http.ProblemKind.KEY_SIZE;
+import static io.murmur.sidecar.http.ProblemKind.NOT_DEAD;
+import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
+import static io.murmur.sidecar.http.ProblemKind.NOT_RUNNING;
+import static io.murmur.sidecar.http.ProblemKind.UNCOUNTED;
+import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
+
+import io.murmur.sidecar.access.AccessRole;
+import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.EventStream;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.http.Route.Event;
+import io.murmur.sidecar.kv.RequestKeys;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.service.Services;
+import io.murmur.sidecar.service.TagRoutes;
+import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.swarm.NetworkDocuments.NetworkDocument;
+import io.murmur.sidecar.swarm.PatternDocuments.PatternsDocument;
+import io.murmur.sidecar.swarm.TreeDocuments.CountDocument;
+import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
+import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The routes about the swarm itself: its size, members, network, patterns and leaders. */
+public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services services) implements Feature {
+    @Override
+    public List<Route> routes() {
+        return Stream.of(ofCounts(), ofMembers(), ofLeaders(new Trees(node)))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<Route> ofCounts() {
+        return List.of(
+                Route.get("/v1/count", request -> ApiResponse.json(200, counts.count(null)))
+                        .does("Counts the agents of the swarm.")
+                        .tells(CountDocument.class)
+                        .refuses(UNCOUNTED, BUSY, NOT_RUNNING),
+                Route.get("/v1/count/{key}", request -> ApiResponse.json(200, counts.count(keys.read(request))))
+                        .does("Counts the agents of the swarm, and those of them that hold an entry.")
+                        .takes(WRITERS)
+                        .tells(CountDocument.class)
+                        .refuses(KEY_SIZE, NOT_FOUND, UNCOUNTED, BUSY, NOT_RUNNING));
+    }
+
+    private List<Route> ofMembers() {
+        return List.of(
+                Route.get(
+                                "/v1/members",
+                                request -> ApiResponse.json(
+                                        200, new Members(node).list(services, TagRoutes.where(request))))
+                        .does("Lists the agents that this one knows.")
+                        .takes(TagRoutes.WHERE)
+                        .tells(MembersDocument.class),
+                Route.get("/v1/network", request -> ApiResponse.json(200, new NetworkReport(node).now()))
+                        .does("Shows what this agent sees of its network, and its settings of the protocol.")
+                        .tells(NetworkDocument.class),
+                Route.get("/v1/patterns", request -> ApiResponse.json(200, PatternsDocument.of(node)))
+                        .does("Shows what the agents of the swarm do together.")
+                        .tells(PatternsDocument.class),
+                Route.delete("/v1/members/{id}", this::forget)
+                        .needs(AccessRole.ADMIN)
+                        .does("Takes a dead member out of service.")
+                        .tells(MemberDocument.class)
+                        .refuses(NOT_FOUND, NOT_DEAD, IDENTITY, NOT_RUNNING));
+    }
+
+    private List<Route> ofLeaders(Trees trees) {
+        return List.of(
+                Route.get("/v1/tree", request -> ApiResponse.json(200, trees.tree()))
+                        .does("Shows the groups that this agent is in or below.")
+                        .tells(TreeDocument.class)
+                        .refuses(FLAT),
+                Route.get("/v1/leader", request -> ApiResponse.json(200, trees.leader()))
+                        .does("Shows the leader of this agent's group.")
+                        .tells(LeaderDocument.class)
+                        .refuses(FLAT),
+                Route.get("/v1/leader/watch", request -> watchLeader(trees))
+                        .does("Follows the leader of this agent's group, as server-sent events.")
+                        .tells(new Event(
+                                "leader",
+                                "The leader, its term, or whether it may act. The first event comes at once.",
+                                LeaderDocument.class))
+                        .refuses(FLAT, WATCHERS));
+    }
+
+    private ApiResponse forget(ApiRequest request) throws Refused {
+        return ApiResponse.json(200, new Members(node).forget(new String(request.key(), StandardCharsets.UTF_8)));
+    }
+
+    private ApiResponse watchLeader(Trees trees) throws Refused {
+        trees.leadership(); // throws in a flat swarm, which has no leader
+        return ApiResponse.stream(channel -> {
+            LeaderWatch watch = new LeaderWatch(node, trees, new EventStream(channel));
+            watch.begin(node.config().api().heartbeat().nanos());
+            return watch;
+        });
+    }
+}

@@ -1,0 +1,136 @@
+package io.murmur.sidecar.voting;
+
+import static io.murmur.sidecar.http.Parameter.WAIT;
+import static io.murmur.sidecar.http.ProblemKind.ANSWERED;
+import static io.murmur.sidecar.http.ProblemKind.CLOSED;
+import static io.murmur.sidecar.http.ProblemKind.FORGED;
+import static io.murmur.sidecar.http.ProblemKind.FOUNDED;
+import static io.murmur.sidecar.http.ProblemKind.IDENTITY;
+import static io.murmur.sidecar.http.ProblemKind.KEY_OWNER;
+import static io.murmur.sidecar.http.ProblemKind.NOT_A_VOTER;
+import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
+import static io.murmur.sidecar.http.ProblemKind.NOT_RUNNING;
+import static io.murmur.sidecar.http.ProblemKind.NOT_SAVED;
+import static io.murmur.sidecar.http.ProblemKind.NO_AUTHORITY;
+import static io.murmur.sidecar.http.ProblemKind.NO_VOTERS;
+import static io.murmur.sidecar.http.ProblemKind.QUESTIONS;
+import static io.murmur.sidecar.http.ProblemKind.WRITING;
+
+import io.murmur.sidecar.access.AccessRole;
+import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.voting.DecisionDocuments.AnswerDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.AskDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.CertificateDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.EvidenceDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.RevocationDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.TrailDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the API does about decisions. */
+public record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) implements Feature {
+    public static DecisionRoutes of(Node node, Entries entries) {
+        return new DecisionRoutes(new Polls(node, entries), new Voters(node, entries), new Revocations(node, entries));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return Stream.of(ofQuestions(), ofVoters()).flatMap(List::stream).toList();
+    }
+
+    private List<Route> ofQuestions() {
+        return List.of(
+                Route.get("/v1/questions", request -> ApiResponse.json(200, polls.list()))
+                        .does("Lists the open questions, the last results, and the voters.")
+                        .tells(QuestionsDocument.class)
+                        .refuses(NO_AUTHORITY),
+                Route.post(
+                                "/v1/questions",
+                                request -> ApiResponse.json(201, polls.ask(request.body(), request.creation())))
+                        .does("Asks the voters a question.")
+                        .reads(AskDocument.class)
+                        .tells(201, "application/json", QuestionDocument.class)
+                        .refuses(WRITING)
+                        .refuses(NO_AUTHORITY, NO_VOTERS, QUESTIONS),
+                Route.get(
+                                "/v1/questions/{question}",
+                                request -> ApiResponse.json(
+                                        200, polls.read(id(request), String.valueOf(request.text(WAIT)))))
+                        .does("Shows a question, and its result if it has one.")
+                        .takes(WAIT)
+                        .tells(QuestionDocument.class)
+                        .refuses(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING),
+                Route.delete(
+                                "/v1/questions/{question}",
+                                request -> ApiResponse.json(200, polls.cancel(id(request), request.creation())))
+                        .does("Takes back a question that this agent asked. The voters agree on that too.")
+                        .tells(QuestionDocument.class)
+                        .refuses(WRITING)
+                        .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, KEY_OWNER, CLOSED),
+                Route.put(
+                                "/v1/questions/{question}/answer",
+                                request -> ApiResponse.json(200, polls.answer(id(request), request.body())))
+                        .does("Answers a question in the name of this agent, once and for all.")
+                        .reads(AnswerDocument.class)
+                        .tells(QuestionDocument.class)
+                        .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, NOT_A_VOTER, ANSWERED, CLOSED)
+                        .refuses(NOT_SAVED, IDENTITY, NOT_RUNNING),
+                Route.get(
+                                "/v1/decisions/{question}/certificate",
+                                request -> ApiResponse.json(200, polls.certificate(id(request))))
+                        .does("Proves the result of a question to a stranger.")
+                        .tells(CertificateDocument.class)
+                        .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND));
+    }
+
+    private List<Route> ofVoters() {
+        return List.of(
+                Route.get("/v1/voters", request -> ApiResponse.json(200, voters.list()))
+                        .does("Lists the voters, and what became of their votes.")
+                        .tells(VotersDocument.class)
+                        .refuses(NO_AUTHORITY),
+                Route.get("/v1/voters/{voter}/evidence", request -> ApiResponse.json(200, voters.evidence(id(request))))
+                        .does("Proves that a voter lied. The voter is named by its name or id.")
+                        .tells(EvidenceDocument.class)
+                        .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
+                Route.get("/v1/epoch", request -> ApiResponse.json(200, voters.trail()))
+                        .does("Proves the present voters to their authority.")
+                        .tells(TrailDocument.class)
+                        .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
+                Route.post(
+                                "/v1/epoch",
+                                request -> ApiResponse.json(200, voters.found(request.body(), request.creation())))
+                        .needs(AccessRole.ADMIN)
+                        .does("Tells the swarm its voters. The body is the file that `murmur ca found` makes.")
+                        .readsBytes()
+                        .tells(EpochDocument.class)
+                        .refuses(WRITING)
+                        .refuses(NO_AUTHORITY, FORGED, FOUNDED),
+                Route.post(
+                                "/v1/revocations",
+                                request -> ApiResponse.json(200, revocations.tell(request.body(), request.creation())))
+                        .needs(AccessRole.ADMIN)
+                        .does(
+                                "Tells the swarm that a passport holds no longer. The body is a file that `murmur ca revoke`"
+                                        + " makes.")
+                        .readsBytes()
+                        .tells(RevocationDocument.class)
+                        .refuses(WRITING)
+                        .refuses(NO_AUTHORITY, FORGED));
+    }
+
+    private static String id(ApiRequest request) throws Refused {
+        return new String(request.key(), StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,166 @@
+package io.murmur.sidecar.voting;
+
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.voting.chain.DecisionView;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.proof.AskedQuestion;
+import io.murmur.hierarchical.voting.proof.Certificate;
+import io.murmur.hierarchical.voting.proof.Question;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.voting.DecisionDocuments.ChoiceDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Finds questions and results in what an agent knows of decisions, and describes them. */
+final class QuestionFinder {
+    private QuestionFinder() {}
+
+    /** A question that an agent knows. */
+    sealed interface Finding {
+        Hash id();
+    }
+
+    /** A question without a result. */
+    record Open(DecisionView.Poll poll) implements Finding {
+        @Override
+        public Hash id() {
+            return poll.asked().id();
+        }
+    }
+
+    /** A question with a result. */
+    record Closed(QuestionResult result, Certificate certificate) implements Finding {
+        @Override
+        public Hash id() {
+            return result.question();
+        }
+    }
+
+    /** Returns all questions: the open ones, then those with a result, the latest first. */
+    static List<Finding> all(DecisionView view) {
+        List<Finding> closed = new ArrayList<>();
+        for (Certificate certificate : view.certificates().values()) {
+            certificate.block().results().forEach(result -> closed.add(new Closed(result, certificate)));
+        }
+        Collections.reverse(closed);
+        List<Finding> all = new ArrayList<>(closed.size() + view.open().size());
+        view.open().forEach(poll -> all.add(new Open(poll)));
+        all.addAll(closed);
+        return all;
+    }
+
+    /** Returns the question whose id begins so; null if there is none. */
+    static @Nullable Finding find(DecisionView view, String beginning) throws Refused {
+        String wanted = beginning.toLowerCase(Locale.ROOT);
+        List<Finding> found = all(view).stream()
+                .filter(finding -> finding.id().hex().startsWith(wanted))
+                .toList();
+        if (found.size() > 1 || wanted.isEmpty()) {
+            throw new Refused(Problem.badRequest(
+                    found.size() + " questions have an id that begins with \"" + beginning + "\": write more of it"));
+        }
+        return found.isEmpty() ? null : found.getFirst();
+    }
+
+    static QuestionsDocument describe(DecisionView view) {
+        return new QuestionsDocument(
+                epoch(view),
+                all(view).stream().map(finding -> describe(view, finding)).toList());
+    }
+
+    static QuestionDocument describe(DecisionView view, Finding finding) {
+        return switch (finding) {
+            case Open(DecisionView.Poll poll) -> open(poll);
+            case Closed(QuestionResult result, Certificate certificate) -> closed(view, result, certificate);
+        };
+    }
+
+    private static QuestionDocument open(DecisionView.Poll poll) {
+        AskedQuestion asked = poll.asked();
+        List<String> names = asked.question().choices();
+        return new QuestionDocument(
+                asked.id().hex(),
+                "open",
+                asked.question().text(),
+                choices(names, poll.weights()),
+                null,
+                name(names, poll.answer()),
+                asked.question().endMillis(),
+                Documents.hex(asked.author()),
+                null);
+    }
+
+    private static QuestionDocument closed(DecisionView view, QuestionResult result, Certificate certificate) {
+        AskedQuestion asked = view.closed().get(result.question());
+        Question question = asked == null ? null : asked.question();
+        List<String> names = question == null ? List.of() : question.choices();
+        VoterSet voters = founding(view, certificate).epoch().voterSet();
+        Founding now = view.founding();
+        boolean isOfTheseVoters = now != null
+                && now.epoch().naming() == founding(view, certificate).epoch().naming();
+        List<Long> weights = new ArrayList<>();
+        for (int choice = 1; choice <= names.size(); choice++) {
+            weights.add(result.weight(choice, voters));
+        }
+        return new QuestionDocument(
+                result.question().hex(),
+                result.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                question == null ? null : question.text(),
+                choices(names, weights),
+                name(names, result.choice()),
+                view.self() < 0 || !isOfTheseVoters ? null : name(names, result.answer(view.self())),
+                question == null ? null : question.endMillis(),
+                asked == null ? null : Documents.hex(asked.author()),
+                certificate.block().height());
+    }
+
+    /** The voters that signed a certificate. */
+    static Founding founding(DecisionView view, Certificate certificate) {
+        return Objects.requireNonNull(
+                        view.epochs().get(certificate.block().epoch()), "without voters there is no result")
+                .founding();
+    }
+
+    /** The name of a choice, or its number if the names are gone; null for no choice. */
+    private static @Nullable String name(List<String> names, int choice) {
+        return choice == 0 ? null : choice <= names.size() ? names.get(choice - 1) : String.valueOf(choice);
+    }
+
+    private static List<ChoiceDocument> choices(List<String> names, List<Long> weights) {
+        List<ChoiceDocument> choices = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            choices.add(new ChoiceDocument(names.get(i), weights.get(i)));
+        }
+        return choices;
+    }
+
+    static @Nullable EpochDocument epoch(DecisionView view) {
+        Founding founding = view.founding();
+        return founding == null ? null : epoch(founding.epoch(), view.self());
+    }
+
+    /** @param self the number of this agent among the voters, or -1 */
+    static EpochDocument epoch(Epoch epoch, int self) {
+        VoterSet voters = epoch.voterSet();
+        return new EpochDocument(
+                epoch.naming(),
+                epoch.changes(),
+                epoch.votes(),
+                voters.total(),
+                voters.quorum(),
+                epoch.failuresBorne(),
+                self >= 0 && voters.weight(self) > 0);
+    }
+}

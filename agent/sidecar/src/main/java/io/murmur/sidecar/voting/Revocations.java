@@ -1,0 +1,65 @@
+package io.murmur.sidecar.voting;
+
+import io.murmur.hierarchical.voting.chain.Passports;
+import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.authority.AuthorityKey;
+import io.murmur.sidecar.authority.SwarmFile;
+import io.murmur.sidecar.authority.SwarmFileException;
+import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.node.Condition;
+import io.murmur.sidecar.node.Creation;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.security.VoteSignatures;
+import io.murmur.sidecar.voting.DecisionDocuments.RevocationDocument;
+import java.nio.charset.StandardCharsets;
+
+/** Tells the swarm which passports its authority has revoked. */
+record Revocations(Node node, Entries entries) {
+    RevocationDocument tell(byte[] body, Creation creation) throws Refused {
+        new VotingNeeds(node).authority();
+        Revocation revocation = read(body);
+        Bytes authority = AuthorityKey.read(node.config().security().authority());
+        if (!revocation.isBy(authority, new VoteSignatures(), new Hasher())) {
+            throw new Refused(Problem.of(
+                    ProblemKind.FORGED, "its signature is not that of the key in security.authority of this agent"));
+        }
+        byte[] key = Passports.key(node.publicKey(), revocation, new Hasher());
+        if (!isTold(key, revocation)) {
+            var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
+        }
+        return new RevocationDocument(
+                Documents.hex(OwnerKey.idOf(revocation.key())), revocation.untilMillis(), isRenewed(revocation));
+    }
+
+    /** An earlier revocation must not take the place of a later one, which covers more. */
+    private boolean isTold(byte[] key, Revocation revocation) {
+        Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.place(key, new Hasher()));
+        Revocation told = entry == null ? null : Revocation.read(Bytes.of(entry.value()));
+        return told != null && told.fromMillis() >= revocation.fromMillis();
+    }
+
+    private boolean isRenewed(Revocation revocation) {
+        byte[] key = Passports.key(revocation.key(), new Hasher());
+        Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.place(key, new Hasher()));
+        Passport told = entry == null ? null : Passport.read(Bytes.of(entry.value()));
+        return told != null && !revocation.covers(told);
+    }
+
+    private static Revocation read(byte[] body) throws Refused {
+        try {
+            return SwarmFile.REVOCATION.parse(new String(body, StandardCharsets.UTF_8));
+        } catch (SwarmFileException e) {
+            throw new Refused(Problem.badRequest("the body must be what `murmur ca revoke` makes: " + e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.murmur.sidecar.voting;
+
+import io.murmur.hierarchical.voting.chain.DecisionView;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.EpochVoter;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.Standing;
+import io.murmur.hierarchical.voting.proof.BegunEpoch;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.voting.DecisionDocuments.VoterChangeDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.VoterDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes the voters that an agent knows.
+ *
+ * @param swarm has their names and status
+ * @param isStalled whether the agent reports that the voters cannot decide
+ */
+record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
+    VotersDocument describe() {
+        Founding founding = view.founding();
+        return new VotersDocument(
+                QuestionFinder.epoch(view),
+                founding == null
+                        ? List.of()
+                        : founding.epoch().voters().stream().map(this::voter).toList(),
+                history(),
+                founding == null ? null : QuorumTrouble.hasQuorum(founding.epoch(), swarm, isStalled));
+    }
+
+    private static double stake(Standing standing) {
+        return (double) standing.stake() / Standing.WHOLE;
+    }
+
+    private static int percent(int thousandths) {
+        return thousandths * 100 / Standing.WHOLE;
+    }
+
+    private static String id(EpochVoter voter) {
+        return Documents.hex(OwnerKey.idOf(voter.key()));
+    }
+
+    private @Nullable String name(EpochVoter voter) {
+        Member member = swarm.roster().find(OwnerKey.idOf(voter.key()));
+        return member == null ? null : member.name();
+    }
+
+    private VoterDocument voter(EpochVoter voter) {
+        Standing standing = voter.standing();
+        boolean isRevoked = standing.backMillis() == Standing.NEVER;
+        return new VoterDocument(
+                id(voter),
+                name(voter),
+                voter.weight(),
+                stake(standing),
+                percent(standing.honesty()),
+                percent(standing.presence()),
+                standing.isBarred() && !isRevoked ? standing.backMillis() : null,
+                isRevoked,
+                QuorumTrouble.reachable(voter, swarm, isStalled));
+    }
+
+    /** Compares each epoch with the one before, in which the same voters had other weights. */
+    private List<VoterChangeDocument> history() {
+        List<VoterChangeDocument> changes = new ArrayList<>();
+        Epoch before = null;
+        for (BegunEpoch each : view.epochs().values()) {
+            Epoch epoch = each.founding().epoch();
+            for (int voter = 0;
+                    before != null
+                            && epoch.changes() > 0
+                            && voter < epoch.voters().size();
+                    voter++) {
+                VoterChangeDocument change = change(before, epoch, voter);
+                if (change != null) {
+                    changes.add(change);
+                }
+            }
+            before = epoch;
+        }
+        return changes.reversed();
+    }
+
+    private @Nullable VoterChangeDocument change(Epoch before, Epoch after, int number) {
+        EpochVoter voter = after.voters().get(number);
+        Standing was = before.voters().get(number).standing();
+        Standing is = voter.standing();
+        String change = is.backMillis() == was.backMillis()
+                ? null
+                : is.backMillis() == Standing.NEVER ? "revoked" : is.isBarred() ? "lied" : "back";
+        return change == null
+                ? null
+                : new VoterChangeDocument(id(voter), name(voter), after.millis(), change, stake(was), stake(is));
+    }
+
+    /** Returns the public key of the voter with this name, or whose id begins so; null if there is none. */
+    @Nullable
+    Bytes key(String wanted) throws Refused {
+        Founding founding = view.founding();
+        List<EpochVoter> voters =
+                founding == null ? List.of() : founding.epoch().voters();
+        List<EpochVoter> found =
+                voters.stream().filter(voter -> wanted.equals(name(voter))).toList();
+        if (found.isEmpty()) {
+            found = voters.stream()
+                    .filter(voter -> id(voter).startsWith(wanted.toLowerCase(Locale.ROOT)))
+                    .toList();
+        }
+        if (found.size() > 1) {
+            throw new Refused(Problem.badRequest(
+                    found.size() + " voters are called \"" + wanted + "\": write the id, or more of it"));
+        }
+        return found.isEmpty() ? null : found.getFirst().key();
+    }
+}

@@ -1,0 +1,127 @@
+package io.murmur.sidecar.voting;
+
+import io.murmur.hierarchical.voting.chain.DecisionView;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.proof.BegunEpoch;
+import io.murmur.hierarchical.voting.proof.EpochTrail;
+import io.murmur.hierarchical.voting.proof.Evidence;
+import io.murmur.hierarchical.voting.proof.ProvenLie;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.authority.AuthorityKey;
+import io.murmur.sidecar.authority.SwarmFile;
+import io.murmur.sidecar.authority.SwarmFileException;
+import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.node.Condition;
+import io.murmur.sidecar.node.Creation;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.security.VoteSignatures;
+import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.EvidenceDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.TrailDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
+
+/** Says which agents vote, and tells the swarm when the authority names them. */
+final class Voters {
+    private final Node node;
+    private final Entries entries;
+    private final VotingNeeds needs;
+
+    Voters(Node node, Entries entries) {
+        this.node = node;
+        this.entries = entries;
+        this.needs = new VotingNeeds(node);
+    }
+
+    private VoterFinder finder() {
+        boolean isStalled = !node.troubles().reason(Trouble.QUORUM).isEmpty();
+        return new VoterFinder(node.decisions().view(), node.view(), isStalled);
+    }
+
+    VotersDocument list() throws Refused {
+        needs.authority();
+        return finder().describe();
+    }
+
+    /** Returns what proves to the authority which voters there are now. */
+    TrailDocument trail() throws Refused {
+        needs.voters();
+        DecisionView view = node.decisions().view();
+        EpochTrail trail = view.trail(view.epochs().lastKey());
+        if (trail == null) {
+            throw new Refused(Problem.notFound("this agent does not know yet how its voters came to vote"));
+        }
+        return new TrailDocument(SwarmFile.VOTERS.text(trail));
+    }
+
+    /** Returns what proves that a voter lied. */
+    EvidenceDocument evidence(String voter) throws Refused {
+        needs.voters();
+        DecisionView view = node.decisions().view();
+        Bytes key = finder().key(voter);
+        if (key == null) {
+            throw new Refused(Problem.notFound("there is no voter \"" + voter + "\""));
+        }
+        Evidence evidence = view.evidence().get(key);
+        EpochTrail trail = evidence == null ? null : view.trail(evidence.epoch());
+        if (evidence == null || trail == null) {
+            throw new Refused(Problem.notFound("this agent knows no evidence against voter \"" + voter + "\""));
+        }
+        return new EvidenceDocument(SwarmFile.EVIDENCE.text(new ProvenLie(trail, evidence)));
+    }
+
+    /** Tells the swarm its first voters, or others that take their place. */
+    EpochDocument found(byte[] body, Creation creation) throws Refused {
+        needs.authority();
+        Founding founding = founding(body);
+        Bytes authority = AuthorityKey.read(node.config().security().authority());
+        if (!founding.isBy(authority, new VoteSignatures(), new Hasher())) {
+            throw new Refused(Problem.of(
+                    ProblemKind.FORGED, "its signature is not that of the key in security.authority of this agent"));
+        }
+        Epoch epoch = founding.epoch();
+        DecisionView view = node.decisions().view();
+        Epoch named = view.named();
+        BegunEpoch begun = view.epochs().get(epoch.number());
+        boolean isBegun = begun != null && begun.founding().epoch().hash().equals(epoch.hash());
+        boolean isKnown = begun != null && begun.founding().equals(founding);
+        if (named == null ? epoch.number() > 0 : !isBegun && !epoch.replaces(named)) {
+            throw new Refused(Problem.of(
+                    ProblemKind.FOUNDED,
+                    named == null
+                            ? "begin with the first voters, which this agent does not know"
+                            : "name others with `murmur ca found --after` and the file that named the present ones;"
+                                    + " if those have lost their quorum for good, start over with a new authority"));
+        }
+        if (!isKnown) {
+            byte[] key = Entries.patiently(node.decide((decisions, now) -> decisions.epochKey(epoch)));
+            var _ = entries.put(key, founding.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
+        }
+        return QuestionFinder.epoch(epoch, self(epoch));
+    }
+
+    private int self(Epoch epoch) {
+        return IntStream.range(0, epoch.voters().size())
+                .filter(voter -> OwnerKey.idOf(epoch.voters().get(voter).key())
+                        == node.self().id())
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static Founding founding(byte[] body) throws Refused {
+        try {
+            return SwarmFile.FOUNDING.parse(new String(body, StandardCharsets.UTF_8));
+        } catch (SwarmFileException e) {
+            throw new Refused(Problem.badRequest("the body must be what `murmur ca found` makes: " + e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.murmur.sidecar.watch;
+
+import static io.murmur.sidecar.http.Parameter.INTERNAL;
+import static io.murmur.sidecar.http.Parameter.LAST_EVENT_ID;
+import static io.murmur.sidecar.http.Parameter.OF;
+import static io.murmur.sidecar.http.Parameter.PREFIX;
+import static io.murmur.sidecar.http.Parameter.SCOPE;
+import static io.murmur.sidecar.http.Parameter.SINCE;
+import static io.murmur.sidecar.http.Parameter.WRITERS;
+import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
+import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
+
+import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.EventStream;
+import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.Refused;
+import io.murmur.sidecar.http.Route;
+import io.murmur.sidecar.http.Route.Event;
+import io.murmur.sidecar.kv.KeyPrefixes;
+import io.murmur.sidecar.kv.RequestKeys;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.watch.Watch.Wanted;
+import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
+import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Answers requests to watch changes. */
+public final class Watches implements Feature {
+    private final Node node;
+    private final Feed feed;
+    private final RequestKeys keys;
+    private final long heartbeatNanos;
+
+    public Watches(Node node, Feed feed, RequestKeys keys) {
+        this.node = node;
+        this.feed = feed;
+        this.keys = keys;
+        this.heartbeatNanos = node.config().api().heartbeat().nanos();
+    }
+
+    @Override
+    public List<Route> routes() {
+        return List.of(Route.get("/v1/watch", request -> follow(request, "change", wanted(request)))
+                .does("Follows changes of entries and members, as server-sent events.")
+                .takes(SCOPE, WRITERS, PREFIX, OF, INTERNAL, SINCE, LAST_EVENT_ID)
+                .tells(
+                        new Event("ready", "The watch has begun.", null),
+                        new Event("change", "An entry or a member has changed.", ChangeDocument.class),
+                        new Event("reset", "Changes were missed: read everything anew.", ResetDocument.class))
+                .refuses(WATCHERS, NOT_FOUND));
+    }
+
+    /** Watches what a selection says. */
+    public ApiResponse follow(ApiRequest request, String name, Watch.Selection wanted) {
+        String last = request.header(Parameter.LAST_EVENT_ID.name());
+        String since = last == null ? request.text(Parameter.SINCE) : last;
+        return ApiResponse.stream(channel -> {
+            Watch watch = new Watch(new EventStream(channel), feed, name, wanted);
+            watch.begin(since, heartbeatNanos);
+            return watch;
+        });
+    }
+
+    private Wanted wanted(ApiRequest request) throws Refused {
+        KeyPrefixes begins = keys.prefixes(request);
+        Scope scope = request.scope();
+        long self = node.self().id();
+        Supplier<KeyEnds> ends = () -> node.view().ends();
+        boolean internal = request.choice(Parameter.INTERNAL).equals("show");
+        return switch (request.choice(Parameter.OF)) {
+            case "members" -> new Wanted(null, true, begins, internal, self, ends);
+            case "all" -> new Wanted(scope, true, begins, internal, self, ends);
+            default -> new Wanted(scope, false, begins, internal, self, ends);
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package io.murmur.sidecar.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.security.WrappedKey;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class KeyPlanTest {
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final String OLD = Keyring.generate(RANDOM);
+    private static final String NEW = Keyring.generate(RANDOM);
+
+    private final Keyring old = ring(OLD);
+    private final KeyPlan added = KeyPlan.of(old.numbers(), null)
+            .plus(new KeyPlan.Item(Keyring.number(NEW), Bytes.of(WrappedKey.seal(old, NEW, RANDOM))));
+
+    private static Keyring ring(String... keys) {
+        return Keyring.of("plan", List.of(keys));
+    }
+
+    private static KeyPlan sent(KeyPlan plan) {
+        KeyPlan read = KeyPlan.read(plan.encode());
+        assertNotNull(read);
+        assertEquals(plan, read);
+        return read;
+    }
+
+    @Test
+    void anAgentGetsANewKeyByAnOldOne() {
+        assertEquals(ring(OLD, NEW), sent(added).follow(old));
+    }
+
+    @Test
+    void anAgentWithTheOldKeyAloneCatchesUpUntilThatIsRemoved() {
+        KeyPlan used = KeyPlan.of(List.of(Keyring.number(NEW), Keyring.number(OLD)), added);
+        assertEquals(ring(NEW, OLD), sent(used).follow(old));
+        KeyPlan removed = KeyPlan.of(List.of(Keyring.number(NEW)), used);
+        assertEquals(ring(NEW), sent(removed).follow(ring(NEW, OLD)));
+        assertEquals(old, sent(removed).follow(old), "it cannot open the new one any more, and keeps what it has");
+    }
+
+    @Test
+    void aKeyThatThePlanDoesNotKnowIsNewerThanThePlan() {
+        Keyring byHand = ring(OLD, Keyring.generate(RANDOM));
+        assertEquals(byHand, added.follow(byHand));
+    }
+
+    @Test
+    void strangersCannotOpenTheNewKey() {
+        Keyring stranger = Keyring.of("plan", List.of(Keyring.generate(RANDOM)));
+        assertNull(added.items().getLast().open(stranger));
+        assertNull(added.items().getLast().open(Keyring.of("other swarm", List.of(OLD))));
+    }
+
+    /** Made by another program after the description of the protocol, with the keys 0 to 31 and 32 to 63. */
+    @Test
+    void aPlanOfTheFirstFormatIsRead() {
+        String plan = "0102416b4214c16465666768696a6b6c6d6e6f70717273f225a35e80fa228d87e6"
+                + "4dea5ececeefaa0d91fb2543ffbe6ae42a896df44b305551f713f598186ff64145"
+                + "e15c73bf7a14c100011234";
+        KeyPlan read = KeyPlan.read(HexFormat.of().parseHex(plan));
+        assertNotNull(read);
+        byte[] bytes = new byte[64];
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) i;
+        }
+        String first = Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, 32));
+        String second = Base64.getEncoder().encodeToString(Arrays.copyOfRange(bytes, 32, 64));
+        assertEquals(Keyring.of("fixture", List.of(second, first)), read.follow(Keyring.of("fixture", List.of(first))));
+        assertEquals(List.of(0x1234), read.retired());
+    }
+
+    @Test
+    void whatIsNoPlanIsIgnored() {
+        assertNull(KeyPlan.read(new byte[0]));
+        assertNull(KeyPlan.read(new byte[] {1, 9, 0}));
+        assertNull(KeyPlan.read(new byte[] {2, 0, 0}));
+    }
+}

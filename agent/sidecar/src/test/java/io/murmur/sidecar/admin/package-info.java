@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.admin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.api;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,309 @@
+package io.murmur.sidecar.cli.voting;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.BlockChoice;
+import io.murmur.hierarchical.voting.agreement.Phase;
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.agreement.Vote;
+import io.murmur.hierarchical.voting.agreement.VoterReport;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.hierarchical.voting.proof.Certificate;
+import io.murmur.hierarchical.voting.proof.DecisionRecord;
+import io.murmur.hierarchical.voting.proof.EpochTrail;
+import io.murmur.hierarchical.voting.proof.Question;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.authority.Authority;
+import io.murmur.sidecar.authority.Request;
+import io.murmur.sidecar.authority.SwarmFile;
+import io.murmur.sidecar.cli.Murmur;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.security.OwnerKey;
+import io.murmur.sidecar.security.VoteSignatures;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An authority founds a swarm with files alone, and a stranger verifies what that swarm decides. */
+class AuthorityCommandsTest {
+    private final Hasher hasher = new Hasher();
+    private final SecureRandom random = new SecureRandom();
+    private final List<OwnerKey> agents =
+            Stream.generate(() -> OwnerKey.generate(random, hasher)).limit(7).toList();
+
+    @TempDir
+    private Path folder;
+
+    private String said = "";
+
+    private int run(String... arguments) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+        int code = Murmur.run(out, out, arguments);
+        said = text.toString();
+        return code;
+    }
+
+    private String file(String name) {
+        return folder.resolve(name).toString();
+    }
+
+    /** Runs a command on files that the authority's key is for. */
+    private int ca(String command, List<String> files, String... options) {
+        List<String> all = new ArrayList<>(List.of("ca", command, "--key", file("authority.key")));
+        all.addAll(files);
+        all.addAll(Arrays.asList(options));
+        return run(all.toArray(String[]::new));
+    }
+
+    private List<String> files(String suffix) throws IOException {
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.map(Path::toString)
+                    .filter(name -> name.endsWith(suffix))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @BeforeEach
+    void makeAnAuthorityAndRequests() throws IOException {
+        assertEquals(0, run("ca", "init", "--out", folder.toString()), said);
+        for (int agent = 0; agent < agents.size(); agent++) {
+            Request.of(agents.get(agent), "agent-" + agent).write(folder);
+        }
+    }
+
+    private void found() throws IOException {
+        assertEquals(0, ca("issue", files(".request"), "--voter"), said);
+        assertEquals(0, ca("found", files(".passport"), "--out", file("founding.epoch")), said);
+    }
+
+    /** Five of the seven sign that six chose the first answer. */
+    private void decide(String name) throws IOException {
+        Founding founding = SwarmFile.FOUNDING.read(folder.resolve("founding.epoch"));
+        Epoch epoch = founding.epoch();
+        Bytes key = Bytes.of(new byte[] {1});
+        Bytes question = new Question("roll out\u001B[2J v2", Question.YES_OR_NO, 1_000).encode();
+        Hash id = Question.id(key.toArray(), question, hasher);
+        QuestionResult result = QuestionResult.of(id, new int[] {1, 1, 1, 1, 1, 1, 0}, epoch.voterSet(), false);
+        Block block =
+                Block.of(0, 0, Hash.ZERO, 1_800_000_000_000L, List.of(result), VoterReport.NONE, Hash.ZERO, hasher);
+        List<Vote> precommits = new ArrayList<>();
+        for (int voter = 0; voter < 5; voter++) {
+            Bytes voterKey = epoch.voters().get(voter).key();
+            OwnerKey agent = agents.stream()
+                    .filter(one -> one.publicKey().equals(voterKey))
+                    .findFirst()
+                    .orElseThrow();
+            Vote vote = new Vote(0, 0, voter, Phase.PRECOMMIT, new BlockChoice(block.hash(), -1), Bytes.NONE);
+            precommits.add(vote.signed(agent.sign(vote.subject(epoch.hash(), hasher))));
+        }
+        SwarmFile.CERTIFICATE.create(
+                folder.resolve(name),
+                new DecisionRecord(
+                        new EpochTrail(founding, List.of()), key, question, new Certificate(block, 0, precommits)));
+    }
+
+    @Test
+    void otherVotersComeAfterThePresentOnes() throws IOException {
+        found();
+        String present = file("founding.epoch");
+        assertEquals(
+                0,
+                run(
+                        "ca",
+                        "found",
+                        file("agent-1.passport"),
+                        file("agent-2.passport"),
+                        "--key",
+                        file("authority.key"),
+                        "--after",
+                        present,
+                        "--out",
+                        file("next.epoch")),
+                said);
+        Epoch next = SwarmFile.FOUNDING.read(folder.resolve("next.epoch")).epoch();
+        assertTrue(next.replaces(SwarmFile.FOUNDING.read(Path.of(present)).epoch()));
+        assertEquals(2, next.voters().size());
+    }
+
+    @Test
+    void aStrangerVerifiesWhatTheSwarmDecided() throws IOException {
+        found();
+        assertTrue(said.contains("2 of these voters may fail"), said);
+        decide("v2.certificate");
+
+        assertEquals(0, run("verify", file("v2.certificate"), "--authority", file("authority.pub")), said);
+        assertTrue(
+                said.contains("question  roll out [2J v2\nresult    accept\ntime      2027-01-15T08:00:00Z\n"), said);
+
+        assertEquals(
+                0,
+                run(
+                        "verify",
+                        file("v2.certificate"),
+                        "--authority",
+                        file("authority.pub"),
+                        "--json",
+                        "--passport",
+                        file("agent-3.passport")));
+        JsonNode decision = new ObjectMapper().readTree(said).get("decision");
+        assertEquals("accept", decision.get("choice").asText());
+        assertEquals(5, decision.get("quorum").asInt());
+        assertEquals(7, decision.get("voters").size());
+        assertEquals(List.of("agent-3"), decision.findValuesAsText("name"));
+    }
+
+    @Test
+    void aStrangerRefusesWhatIsDamagedOrOfAnotherAuthority() throws IOException {
+        found();
+        decide("v2.certificate");
+        Path other = folder.resolve("other");
+        assertEquals(0, run("ca", "init", "--out", other.toString()));
+        assertEquals(Failure.NO, run("verify", file("v2.certificate"), "--authority", file("other/authority.pub")));
+        assertEquals("REFUSED: this authority did not sign its voters\n", said);
+
+        String text = Files.readString(folder.resolve("v2.certificate"));
+        Path cut = Files.writeString(folder.resolve("cut.certificate"), text.substring(0, text.length() / 2));
+        assertEquals(Failure.NO, run("verify", cut.toString(), "--authority", file("authority.pub"), "--json"));
+        assertEquals(
+                "unreadable", new ObjectMapper().readTree(said).get("reason").asText());
+
+        assertEquals(Failure.MISUSE, run("verify", file("none"), "--authority", file("authority.pub")));
+        assertEquals("murmur: there is no file " + file("none") + "\n", said);
+        assertEquals(Failure.MISUSE, run("verify", file("v2.certificate"), "--authority", file("agent-1.passport")));
+        assertTrue(said.endsWith("holds a murmur passport, not a murmur authority public key\n"), said);
+    }
+
+    @Test
+    void theSecretIsForItsOwnerAloneAndNeverReplaced() throws IOException {
+        Path secret = folder.resolve("authority.key");
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)));
+        byte[] bytes = Files.readAllBytes(secret);
+        assertEquals(Failure.NO, run("ca", "init", "--out", folder.toString()));
+        Files.delete(folder.resolve("authority.pub"));
+        assertEquals(Failure.NO, run("ca", "init", "--out", folder.toString()));
+        assertArrayEquals(bytes, Files.readAllBytes(secret));
+        assertFalse(Files.exists(folder.resolve("authority.pub")), "a key that does not fit the secret");
+    }
+
+    @Test
+    void aSwarmIsFoundedOnce() throws IOException {
+        found();
+        byte[] founding = Files.readAllBytes(folder.resolve("founding.epoch"));
+        assertEquals(Failure.NO, ca("found", files(".passport"), "--out", file("founding.epoch")));
+        assertArrayEquals(founding, Files.readAllBytes(folder.resolve("founding.epoch")));
+    }
+
+    @Test
+    void aRequestWithTheKeyOfAnotherIsRefused() throws IOException {
+        Request honest = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
+        new Request(honest.key(), "mallory", honest.signature()).write(folder);
+        assertEquals(Failure.NO, ca("issue", files(".request")));
+        assertTrue(said.contains("mallory.request is forged"), said);
+        assertEquals(List.of(), files(".passport"), "nothing is half done");
+    }
+
+    @Test
+    void aPassportIsNotReplacedByThatOfAnotherAgent() throws IOException {
+        assertEquals(0, ca("issue", List.of(file("agent-1.request"))));
+        assertEquals(0, ca("issue", List.of(file("agent-1.request"))), "a new one for the same agent");
+        Request.of(agents.get(2), "agent-1").write(folder);
+        assertEquals(Failure.NO, ca("issue", List.of(file("agent-1.request"))));
+        assertTrue(said.contains("is the passport of another agent"), said);
+    }
+
+    @Test
+    void aRevocationCoversThePassportAndThoseBefore() throws IOException {
+        assertEquals(0, ca("issue", List.of(file("agent-1.request"))), said);
+        Passport first = SwarmFile.PASSPORT.read(folder.resolve("agent-1.passport"));
+        assertEquals(0, ca("issue", List.of(file("agent-1.request"), file("agent-2.request"))), said);
+        assertEquals(0, ca("revoke", files(".passport")), said);
+        assertTrue(
+                said.endsWith("next, where one agent of the swarm runs: murmur revoke " + file("agent-1.revocation")
+                        + " " + file("agent-2.revocation") + "\n"),
+                said);
+        Revocation revocation = SwarmFile.REVOCATION.read(folder.resolve("agent-1.revocation"));
+        Bytes authority = SwarmFile.AUTHORITY.read(folder.resolve("authority.pub"));
+        assertTrue(revocation.isBy(authority, new VoteSignatures(), hasher));
+        assertTrue(revocation.covers(first));
+        assertTrue(revocation.covers(SwarmFile.PASSPORT.read(folder.resolve("agent-1.passport"))));
+        assertFalse(revocation.covers(SwarmFile.PASSPORT.read(folder.resolve("agent-2.passport"))));
+    }
+
+    @Test
+    void onlyPassportsOfThisAuthorityAreRevoked() throws IOException {
+        Authority other = new Authority(agents.getFirst(), InstantSource.system(), random);
+        Request request = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
+        SwarmFile.PASSPORT.create(folder.resolve("foreign"), other.issue(request, "ann", 1, Duration.ofDays(30)));
+        assertEquals(0, ca("issue", List.of(file("agent-2.request"))), said);
+        assertEquals(Failure.NO, ca("revoke", List.of(file("agent-2.passport"), file("foreign"))));
+        assertTrue(said.contains("foreign is not signed by this authority"), said);
+        assertEquals(List.of(), files(".revocation"), "nothing is half done");
+    }
+
+    @Test
+    void aRenewedPassportKeepsItsVoteUnlessTheUserTakesIt() throws IOException {
+        List<String> request = List.of(file("agent-1.request"));
+        Path passport = folder.resolve("agent-1.passport");
+        assertEquals(0, ca("issue", request, "--voter", "--weight", "3", "--principal", "ops"), said);
+        assertEquals(0, ca("issue", request), said);
+        assertEquals(3, SwarmFile.PASSPORT.read(passport).weight());
+        assertEquals("ops", SwarmFile.PASSPORT.read(passport).principal());
+        assertEquals(0, ca("issue", request, "--no-voter"), said);
+        assertFalse(SwarmFile.PASSPORT.read(passport).votes());
+    }
+
+    @Test
+    void aRevokedPassportMakesNoVoter() throws IOException {
+        assertEquals(0, ca("issue", files(".request"), "--voter"), said);
+        assertEquals(0, ca("revoke", List.of(file("agent-1.passport"))), said);
+        assertEquals(Failure.NO, ca("found", files(".passport"), "--out", file("founding.epoch")));
+        assertTrue(said.contains("agent-1.passport is revoked by"), said);
+    }
+
+    @Test
+    void onlyValidPassportsOfThisAuthorityFoundASwarm() throws IOException {
+        OwnerKey key = SwarmFile.AUTHORITY_KEY.read(folder.resolve("authority.key"));
+        Request request = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
+        Instant longAgo = Instant.parse("2020-01-01T00:00:00Z");
+        Authority past = new Authority(key, InstantSource.fixed(longAgo), random);
+        SwarmFile.PASSPORT.create(folder.resolve("old"), past.issue(request, "ann", 1, Duration.ofDays(30)));
+        assertEquals(Failure.NO, ca("found", List.of(file("old"))));
+        assertTrue(said.contains("old expired at 2020-01-31T00:00:00Z"), said);
+
+        Authority other = new Authority(agents.getFirst(), InstantSource.system(), random);
+        SwarmFile.PASSPORT.create(folder.resolve("foreign"), other.issue(request, "ann", 1, Duration.ofDays(30)));
+        assertEquals(Failure.NO, ca("found", List.of(file("foreign"))));
+        assertTrue(said.contains("foreign is not signed by this authority"), said);
+
+        assertEquals(0, ca("issue", List.of(file("agent-1.request"))));
+        assertEquals(Failure.NO, ca("found", List.of(file("agent-1.passport"))), "it has no vote");
+        assertFalse(Files.exists(Path.of("founding.epoch")));
+    }
+}

@@ -1,0 +1,56 @@
+package io.murmur.sidecar.event;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.HandlerSpec;
+import io.murmur.config.Occasion;
+import io.murmur.config.Span;
+import io.murmur.sidecar.process.Processes;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Commands that print too much, never end, or leave something behind. */
+@NullMarked
+@Timeout(30)
+class CommandRunTest {
+    private static CommandRun.Result run(String within, String... command) throws Exception {
+        HandlerSpec handler = new HandlerSpec(Occasion.EVENT, "", List.of(command), Span.parse(within));
+        return CommandRun.of(handler, Occurrence.of(Occasion.EVENT, Map.of("name", "deploy")));
+    }
+
+    @Test
+    void theOutputIsCut() throws Exception {
+        CommandRun.Result result = run("20s", "sh", "-c", "head -c 1000000 /dev/zero; echo oh >&2; exit 3");
+        assertEquals(3, result.code());
+        assertEquals(KeptOutput.BYTES_MAX, result.output().length());
+        assertEquals("oh\n", new String(result.errors().toArray(), StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void aCommandThatNeverEndsIsStopped() throws Exception {
+        CommandRun.Result result = run("200ms", "sh", "-c", "echo before; sleep 1000");
+        assertTrue(result.late());
+        assertEquals("before\n", new String(result.output().toArray(), StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void aLateCommandIsKilledWithItsBackgroundProcesses() throws Exception {
+        CommandRun.Result result = run("1s", "sh", "-c", "(sleep 300 & echo $!); sleep 300");
+        assertTrue(result.late());
+        assertTrue(result.output().length() > 0);
+        Processes.awaitEnd(new String(result.output().toArray(), StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void nobodyWaitsForWhatACommandLeavesRunning() throws Exception {
+        CommandRun.Result result = run("20s", "sh", "-c", "sleep 60 & echo $!");
+        assertEquals(0, result.code());
+        long left = Long.parseLong(new String(result.output().toArray(), StandardCharsets.UTF_8).strip());
+        assertTrue(ProcessHandle.of(left).orElseThrow().destroy());
+    }
+}

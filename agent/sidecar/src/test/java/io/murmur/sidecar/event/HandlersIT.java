@@ -1,0 +1,161 @@
+package io.murmur.sidecar.event;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.ConfigReader;
+import io.murmur.protocol.event.Audience;
+import io.murmur.protocol.event.EventRing;
+import io.murmur.protocol.event.SwarmEvent;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.Ports;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands that real agents run when something happens. */
+@NullMarked
+@Timeout(60)
+class HandlersIT {
+    private final Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private Path script(String name, String... lines) throws IOException {
+        Path script = folder.resolve(name);
+        Files.writeString(script, "#!/bin/sh\n" + String.join("\n", lines) + "\n");
+        return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private Sidecar start(String name, List<Sidecar> others, String handlers) throws Exception {
+        String seed = others.isEmpty()
+                ? ""
+                : "127.0.0.1:" + others.getFirst().node().self().address().port();
+        String yaml = """
+                agent: {name: %s, bind: "127.0.0.1:0", join: [%s]}
+                api: {enabled: false}
+                events: {handlers: [%s]}
+                """.formatted(name, seed, handlers);
+        return Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), keyring, "test", List.of());
+    }
+
+    private static void send(Node node, String name, String payload) {
+        EventRing.Turn turn = EventRing.next(node.view().state(), node.writer(), 0, 0, new Hasher());
+        Bytes bytes = Bytes.of(payload.getBytes(StandardCharsets.UTF_8));
+        SwarmEvent event = new SwarmEvent(name, bytes, Audience.ALL, null);
+        node.put(turn.key().toArray(), event.encode(), Scope.SWARM).join();
+    }
+
+    private static String await(Path file, Predicate<String> wanted) throws IOException {
+        Eventually.until(() -> Files.exists(file) && wanted.test(Files.readString(file)));
+        return Files.readString(file);
+    }
+
+    @Test
+    void aCommandLearnsWhatHappenedAndNoTextBecomesAPartOfIt() throws Exception {
+        Path told = folder.resolve("told");
+        Path script = script(
+                "tell",
+                "(env | grep ^MURMUR_ | sort; echo \"$1\"; cat; echo) >> " + told + ".part",
+                "mv " + told + ".part " + told);
+        String handlers = "{on: event, name: deploy, run: [%s, '$(touch %s/harm)']}".formatted(script, folder);
+        try (Sidecar ada = start("ada", List.of(), "");
+                Sidecar ben = start("ben", List.of(ada), handlers)) {
+            Eventually.until(() -> ben.node().view().roster().live() >= 2
+                    && ada.node().view().roster().live() >= 2);
+            send(ada.node(), "other", "");
+            String harm = "'; touch " + folder + "/harm; $(touch " + folder + "/harm) \"\n";
+            send(ada.node(), "deploy", harm);
+            List<String> lines =
+                    await(told, text -> text.endsWith("}\n")).lines().toList();
+            String owner = HexFormat.of().toHexDigits(ada.node().self().id());
+            assertEquals(
+                    List.of(
+                            "MURMUR_NAME=deploy",
+                            "MURMUR_ON=event",
+                            "MURMUR_OWNER=" + owner,
+                            "$(touch " + folder + "/harm)"),
+                    lines.subList(0, 4));
+            assertTrue(lines.get(4).contains("\"payload\":\"'; touch "), lines.get(4));
+            assertEquals(5, lines.size());
+            assertFalse(Files.exists(folder.resolve("harm")));
+        }
+    }
+
+    @Test
+    void membersAndTroublesWakeTheirHandlers() throws Exception {
+        Path told = folder.resolve("told");
+        Path script = script(
+                "tell",
+                "[ $MURMUR_ON != trouble ] || sleep 0.2",
+                "echo \"$MURMUR_ON $MURMUR_MEMBER$MURMUR_TROUBLE\" >> " + told);
+        String handlers = List.of("member-left", "trouble", "trouble-ended").stream()
+                .map(on -> "{on: %s, run: [%s]}".formatted(on, script))
+                .reduce((one, other) -> one + ", " + other)
+                .orElseThrow();
+        try (Sidecar ada = start("ada", List.of(), handlers)) {
+            Sidecar ben = start("ben", List.of(ada), "");
+            Eventually.until(() -> ada.node().view().roster().live() >= 2
+                    && ben.node().view().roster().live() >= 2);
+            ben.leave();
+            await(told, text -> text.equals("member-left ben\n"));
+            ada.node().troubles().begin(Trouble.MEMORY, "full");
+
+            ada.node().troubles().end(Trouble.MEMORY, "not full");
+            assertEquals(
+                    "member-left ben\ntrouble memory\ntrouble-ended memory\n",
+                    await(told, text -> text.lines().count() == 3),
+                    "one script hears of things in their order");
+        }
+    }
+
+    @Test
+    void aFounderTellsItsHandlerThatItLeadsAndMetricsCountWhatFails() throws Exception {
+        int port = Ports.free(1).getFirst();
+        String yaml = """
+                swarm: {topology: hierarchical}
+                agent: {bind: "127.0.0.1:0"}
+                api: {enabled: false}
+                dns: {bind: "127.0.0.1:0"}
+                telemetry: {prometheus: "127.0.0.1:%d"}
+                services: {register: [{name: web, port: 80, check: {command: [/bin/false]}}]}
+                events: {handlers: [{on: leader-changed, run: [/bin/false]}]}
+                """.formatted(port);
+        HttpRequest scrape = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics"))
+                .build();
+        try (Sidecar _ = Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), keyring, "test", List.of());
+                HttpClient http = HttpClient.newHttpClient()) {
+            for (String series : List.of(
+                    "murmur_handler_runs_total.*failed.* 1.0",
+                    "murmur_service_instances.*unhealthy.* 1.0",
+                    "murmur_dns_answers_total.*found.* 0.0")) {
+                Eventually.until(() -> http.send(scrape, BodyHandlers.ofLines()).body().toList().stream()
+                        .anyMatch(line -> line.matches(series)));
+            }
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.event;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,121 @@
+package io.murmur.sidecar.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.dialect.Dialects;
+import io.murmur.protocol.manual.Page;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * What {@code docs/openapi.yaml} says of answers. Whatever a test asks an agent through {@link Requests} is held against it, and
+ * an answer may have no field that is not described.
+ */
+final class Contract {
+    private static final JsonNode DOCUMENT = read();
+    private static final SchemaRegistry REGISTRY = SchemaRegistry.withDialect(Dialects.getOpenApi31());
+    private static final Map<String, Schema> SCHEMAS = new ConcurrentHashMap<>();
+
+    private Contract() {}
+
+    private static JsonNode read() {
+        try {
+            JsonNode document = new YAMLMapper()
+                    .readTree(Page.root().resolve("docs/openapi.yaml").toFile());
+            document.at("/components/schemas")
+                    .forEach(schema -> ((ObjectNode) schema).put("additionalProperties", false));
+            return document;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** All requests that are described, each a method and a path. */
+    static List<String> requests() {
+        return DOCUMENT.get("paths").properties().stream()
+                .flatMap(path -> path.getValue().properties().stream()
+                        .map(operation -> operation.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey()))
+                .toList();
+    }
+
+    /** Fails where an answer is not as described. */
+    static void check(HttpRequest request, HttpResponse<String> response) {
+        String what = request.method() + " " + request.uri().getRawPath() + ": " + response.statusCode();
+        JsonNode answers = path(request.uri().getRawPath())
+                .path(request.method().toLowerCase(Locale.ROOT))
+                .path("responses");
+        JsonNode answer = answers.path(String.valueOf(response.statusCode()));
+        if (answer.isMissingNode() || answer.has("$ref")) {
+            answer = DOCUMENT.at("/components/responses/Problem");
+        }
+        String type = response.headers().firstValue("Content-Type").orElse("");
+        if (type.isEmpty()) {
+            assertFalse(answer.has("content"), what + " has no body");
+            return;
+        }
+        JsonNode content = answer.path("content").path(type);
+        assertFalse(content.isMissingNode(), what + " is not described as " + type);
+        if (type.endsWith("json")) {
+            check(what, content.get("schema"), response.body());
+        }
+    }
+
+    /** Fails where an event of a watch is not as described. */
+    static void check(HttpRequest request, Events.Event event) {
+        String what = request.uri().getPath() + " tells " + event.name();
+        JsonNode described =
+                path(request.uri().getRawPath()).at("/get/responses/200/content/text~1event-stream/x-events");
+        for (JsonNode one : described) {
+            if (one.get("event").asText().equals(event.name())) {
+                if (one.has("data")) {
+                    check(what, one.get("data"), event.data());
+                } else {
+                    assertEquals("{}", event.data(), what);
+                }
+                return;
+            }
+        }
+        throw new AssertionError(what + ", which is not described");
+    }
+
+    /** The path in the description that an asked one belongs to; a missing node if there is none. */
+    private static JsonNode path(String asked) {
+        JsonNode paths = DOCUMENT.get("paths");
+        if (paths.has(asked)) {
+            return paths.get(asked);
+        }
+        return paths.properties().stream()
+                .filter(path -> path.getKey().contains("{")
+                        && asked.startsWith(
+                                path.getKey().substring(0, path.getKey().indexOf('{')))
+                        && asked.endsWith(path.getKey().substring(path.getKey().indexOf('}') + 1)))
+                .max(Comparator.comparingInt(path -> path.getKey().length()))
+                .map(Map.Entry::getValue)
+                .orElse(DOCUMENT.path("nowhere"));
+    }
+
+    private static void check(String what, JsonNode reference, String body) {
+        Schema schema = SCHEMAS.computeIfAbsent(reference.toString(), _ -> schema(reference));
+        assertEquals(List.of(), schema.validate(body, InputFormat.JSON), () -> what + "\n" + body);
+    }
+
+    private static Schema schema(JsonNode reference) {
+        ObjectNode schema = reference.deepCopy();
+        schema.set("components", DOCUMENT.get("components"));
+        return REGISTRY.getSchema(schema.toString(), InputFormat.JSON);
+    }
+}

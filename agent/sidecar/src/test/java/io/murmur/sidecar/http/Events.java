@@ -1,0 +1,54 @@
+package io.murmur.sidecar.http;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/** A stream of server-sent events, read one by one; waits for each. */
+public final class Events implements AutoCloseable {
+    private final InputStream stream;
+    private final BufferedReader lines;
+    private final HttpRequest request;
+
+    /** One of them. */
+    public record Event(String name, String id, String data) {}
+
+    Events(HttpClient http, HttpRequest.Builder request, @Nullable String lastId)
+            throws IOException, InterruptedException {
+        if (lastId != null) {
+            request.header("Last-Event-ID", lastId);
+        }
+        this.request = request.GET().build();
+        stream = http.send(this.request, BodyHandlers.ofInputStream()).body();
+        lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8));
+    }
+
+    public Event next() throws IOException {
+        String name = field("event: ");
+        String id = field("id: ");
+        String data = field("data: ");
+        lines.readLine();
+        Event event = new Event(name, id, data);
+        Contract.check(request, event);
+        return event;
+    }
+
+    private String field(String prefix) throws IOException {
+        String line = lines.readLine();
+        assertTrue(line != null && line.startsWith(prefix), "expected " + prefix + ", got " + line);
+        return String.valueOf(line).substring(prefix.length());
+    }
+
+    @Override
+    public void close() throws IOException {
+        stream.close();
+    }
+}

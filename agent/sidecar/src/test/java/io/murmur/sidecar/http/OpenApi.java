@@ -1,0 +1,266 @@
+package io.murmur.sidecar.http;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator.Feature;
+import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
+import io.murmur.protocol.manual.Page;
+import io.murmur.sidecar.access.AccessRole;
+import io.murmur.sidecar.http.Parameter.Choice;
+import io.murmur.sidecar.http.Parameter.Range;
+import io.murmur.sidecar.http.Route.Event;
+import io.murmur.sidecar.http.Route.Told;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Makes {@code docs/openapi.yaml} from the table of routes: a description of the API for programs, as OpenAPI 3.1 has it. */
+final class OpenApi {
+    private static final String ABOUT = """
+            What the workload beside an agent, and the command line, ask of it. `HEAD` is answered wherever `GET` is. \
+            Parameters that a path does not know are refused. Fields may be added to answers.""";
+    private static final String TOKEN = "token";
+    private static final String TOKENS = """
+            Needed where the agent has `api.tokens`. An operation names the least role of the token: `read`, `write` or `admin`.""";
+    private static final Map<String, Object> BINARY =
+            Map.of("schema", Ordered.map("type", "string", "format", "binary"));
+    private static final String PROBLEM = "#/components/responses/Problem";
+
+    private final Schemas schemas = new Schemas();
+    private final Map<String, Object> paths = Ordered.map();
+
+    private OpenApi(List<Route> routes) {
+        for (Route route : routes) {
+            @SuppressWarnings("unchecked") // only maps are put there
+            Map<String, Object> path = (Map<String, Object>) paths.computeIfAbsent(route.path(), _ -> Ordered.map());
+            path.put(route.method().toLowerCase(Locale.ROOT), operation(route));
+        }
+    }
+
+    static String text(List<Route> routes) {
+        try {
+            return "# " + Page.origin("the routes in agent/sidecar") + "\n"
+                    + yaml().writeValueAsString(new OpenApi(routes).document());
+        } catch (JsonProcessingException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static ObjectMapper yaml() {
+        return new ObjectMapper(YAMLFactory.builder()
+                .disable(Feature.WRITE_DOC_START_MARKER, Feature.SPLIT_LINES)
+                .enable(
+                        Feature.MINIMIZE_QUOTES,
+                        Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS,
+                        Feature.INDENT_ARRAYS_WITH_INDICATOR)
+                .stringQuotingChecker(new StringQuotingChecker.Default() {
+                    @Override
+                    public boolean needToQuoteName(String name) {
+                        return super.needToQuoteName(name)
+                                || name.matches("\\d+"); // OpenAPI wants statuses to be texts
+                    }
+                })
+                .build());
+    }
+
+    private Map<String, Object> document() {
+        Map<String, Object> problem = Ordered.map(
+                "description",
+                "The request was refused.",
+                "content",
+                Map.of("application/problem+json", Map.of("schema", schemas.reference(Problem.class))));
+        return Ordered.map(
+                "openapi",
+                "3.1.0",
+                "info",
+                Ordered.map(
+                        "title",
+                        "Murmur",
+                        "description",
+                        ABOUT,
+                        "version",
+                        "1",
+                        "license",
+                        Ordered.map("name", "Apache License 2.0", "identifier", "Apache-2.0")),
+                "servers",
+                List.of(Ordered.map("url", "http://127.0.0.1:7947", "description", "The default of `api.bind`.")),
+                "paths",
+                paths,
+                "components",
+                Ordered.map(
+                        "responses",
+                        Map.of("Problem", problem),
+                        "schemas",
+                        schemas.all(),
+                        "securitySchemes",
+                        Map.of(TOKEN, Ordered.map("type", "http", "scheme", "bearer", "description", TOKENS))));
+    }
+
+    private Map<String, Object> operation(Route route) {
+        Map<String, Object> operation = Ordered.map("operationId", id(route), "summary", route.does());
+        List<Object> taken = new ArrayList<>();
+        if (route.path().contains("{")) {
+            String name = route.path()
+                    .substring(route.prefix().length() + 1, route.path().indexOf('}'));
+            taken.add(partOfThePath(route, name));
+        }
+        // Parameters of one name mean different things on different routes, so none is shared.
+        route.parameters().forEach(parameter -> taken.add(described(parameter)));
+        if (!taken.isEmpty()) {
+            operation.put("parameters", taken);
+        }
+        Class<?> body = route.reads();
+        if (body != null) {
+            Map<String, Object> content = body == byte[].class
+                    ? Map.of("application/octet-stream", BINARY)
+                    : Map.of("application/json", Map.of("schema", schemas.reference(body)));
+            operation.put("requestBody", Ordered.map("required", true, "content", content));
+        }
+        operation.put(
+                "security",
+                route.role() == AccessRole.ANYBODY
+                        ? List.of()
+                        : List.of(
+                                Map.of(TOKEN, List.of(route.role().word())),
+                                Map.of())); // the second: an agent without tokens
+        operation.put("responses", answers(route));
+        return operation;
+    }
+
+    /** Such as {@code getEntriesByKey}. */
+    private static String id(Route route) {
+        StringBuilder id = new StringBuilder(route.method().toLowerCase(Locale.ROOT));
+        for (String part : route.path().substring("/v1/".length()).split("/", -1)) {
+            String word = part.replaceAll("[{}]", "");
+            id.append(part.equals(word) ? "" : "By")
+                    .append(Character.toUpperCase(word.charAt(0)))
+                    .append(word.substring(1));
+        }
+        return id.toString();
+    }
+
+    private static Map<String, Object> partOfThePath(Route route, String name) {
+        return Ordered.map(
+                "name",
+                name,
+                "in",
+                "path",
+                "required",
+                true,
+                "description",
+                pathDescription(route),
+                "schema",
+                Map.of("type", "string"));
+    }
+
+    private static String pathDescription(Route route) {
+        String path = route.path().substring("/v1/".length(), route.path().indexOf('}') + 1);
+        return switch (path) {
+            case "events/{name}" -> "The name of the event.";
+            case "queries/{name}" -> "The name of the query.";
+            case "members/{id}" -> "The id of the member, as `GET /v1/members` shows it.";
+            case "keys/{id}" -> "The id of the swarm's key, as `GET /v1/keys` shows it.";
+            default ->
+                switch (path.substring(path.indexOf('{'))) {
+                    case "{key}" -> "The key. A `/` in it may be written as it is, or as `%2F`.";
+                    case "{question}" ->
+                        "The id of the question, or as much of its beginning as no other question has.";
+                    case "{service}" -> "The name of the service.";
+                    case "{session}" -> "The id of the session.";
+                    case "{restore}" -> "The id of the restore.";
+                    case "{lock}" -> "The name of the lock.";
+                    case "{tag}" -> "The name of the tag.";
+                    case "{voter}" -> "The name or id of the voter.";
+                    default -> throw new AssertionError("describe the parameter of " + route.path() + " here");
+                };
+        };
+    }
+
+    private static Map<String, Object> described(Parameter parameter) {
+        Map<String, Object> schema = switch (parameter.values()) {
+            case Choice(List<String> words) -> Ordered.map("type", "string", "enum", words);
+            case Range(int min, int max) -> Ordered.map("type", "integer", "minimum", min, "maximum", max);
+            case Parameter.Text _ -> Ordered.map("type", "string");
+        };
+        String standard = parameter.standard();
+        if (standard != null) {
+            schema.put("default", parameter.values() instanceof Range ? (Object) Integer.valueOf(standard) : standard);
+        }
+        return Ordered.map(
+                "name",
+                parameter.name(),
+                "in",
+                parameter.header() ? "header" : "query",
+                "required",
+                parameter.values() == Parameter.Text.REQUIRED,
+                "description",
+                parameter.words(),
+                "schema",
+                schema);
+    }
+
+    // --- answers ---------------------------------------------------------------------------------------------------
+
+    private Map<String, Object> answers(Route route) {
+        Map<String, Object> answers = new TreeMap<>();
+        for (Told told : route.told()) {
+            answers.put(String.valueOf(told.status()), answer(route, told.status()));
+        }
+        Map<Integer, List<ProblemKind>> refusals = route.problems().stream()
+                .collect(Collectors.groupingBy(kind -> kind.status, TreeMap::new, Collectors.toList()));
+        refusals.forEach((status, kinds) -> answers.put(String.valueOf(status), refusal(kinds)));
+        answers.put("default", Map.of("$ref", PROBLEM));
+        return answers;
+    }
+
+    private Map<String, Object> answer(Route route, int status) {
+        Map<String, Object> contents = Ordered.map();
+        for (Told told : route.told()) {
+            if (told.status() == status && !told.type().isEmpty()) {
+                contents.put(told.type(), content(route, told));
+            }
+        }
+        Map<String, Object> answer =
+                Ordered.map("description", HttpResponseStatus.valueOf(status).reasonPhrase());
+        if (!contents.isEmpty()) {
+            answer.put("content", contents);
+        }
+        return answer;
+    }
+
+    private Map<String, Object> content(Route route, Told told) {
+        Class<?> document = told.document();
+        if (document != null) {
+            Map<String, Object> one = schemas.reference(document);
+            return Map.of("schema", told.list() ? Ordered.map("type", "array", "items", one) : one);
+        }
+        return route.events().isEmpty()
+                ? BINARY
+                : Ordered.map(
+                        "schema",
+                        Map.of("type", "string"),
+                        "x-events",
+                        route.events().stream().map(this::event).toList());
+    }
+
+    private Map<String, Object> event(Event event) {
+        Map<String, Object> described = Ordered.map("event", event.name(), "description", event.words());
+        Class<?> document = event.document();
+        if (document != null) {
+            described.put("data", schemas.reference(document));
+        }
+        return described;
+    }
+
+    private static Map<String, Object> refusal(List<ProblemKind> kinds) {
+        String words = kinds.stream()
+                .map(kind -> "`" + kind.word() + "`: " + kind.title + ".")
+                .collect(Collectors.joining(" "));
+        return Ordered.map("$ref", PROBLEM, "description", words);
+    }
+}

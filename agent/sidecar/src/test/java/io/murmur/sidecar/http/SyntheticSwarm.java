@@ -1,0 +1,189 @@
+package io.murmur.sidecar.http;
+
+import io.murmur.config.HostPort;
+import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.roster.Zone;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.Version;
+import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
+import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
+import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
+import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
+import io.murmur.sidecar.kv.KeyPrefixes;
+import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
+import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.watch.Feed;
+import io.murmur.sidecar.watch.Watch;
+import io.murmur.sidecar.watch.Watch.Wanted;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Shows the page a swarm of any size. The members are made up; the server, the documents and the watch are those of an agent.
+ */
+final class SyntheticSwarm implements AutoCloseable {
+    private static final long LOOPBACK = 0x0000_FFFF_7F00_0001L;
+    private static final int KEYS = 500;
+    /** One of so many changes is that of a member, the others are writes. */
+    private static final int WRITES_A_MEMBER = 10;
+
+    private static final int SUSPECTS = 5;
+
+    private final Hasher hasher = new Hasher();
+    private final Random random = new Random(1);
+    private final Feed feed = new Feed(1, 10_000, 1 << 24);
+    private final RequestThreads threads = new RequestThreads();
+    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+    private final List<Member> members = new ArrayList<>();
+    private final Deque<Integer> suspects = new ArrayDeque<>();
+    private final Listener listener;
+
+    SyntheticSwarm(int port, int size) throws Exception {
+        for (int i = 0; i < size; i++) {
+            members.add(new Member(
+                    1 + i * 0x0123_4567_89ABL,
+                    new Address(0, LOOPBACK, 1 + i),
+                    0,
+                    Status.ALIVE,
+                    "agent-" + i,
+                    new Zone("eu-west/" + i % 3)));
+        }
+        RouteTable routes = new RouteTable(routes(), true);
+        listener = new Listener(
+                "port",
+                new HostPort("127.0.0.1", port),
+                new ServerContext(
+                        routes,
+                        new RequestGuard(100, false, List::of),
+                        Access.OPEN,
+                        100,
+                        BodyBudget.fitting(100),
+                        new Watchers(10),
+                        threads,
+                        null));
+    }
+
+    String address() {
+        return "http://127.0.0.1:" + listener.bound().getPort() + "/";
+    }
+
+    private long self() {
+        return members.getFirst().id();
+    }
+
+    private List<Route> routes() {
+        return List.of(
+                Route.get("/v1/version", _ -> ApiResponse.json(200, version())),
+                Route.get("/v1/members", _ -> ApiResponse.json(200, members())),
+                Route.get("/v1/health/ready", _ -> ApiResponse.json(200, health())),
+                Route.get("/v1/entries", _ -> ApiResponse.json(200, new EntriesDocument(List.of(), null)))
+                        .takes(Parameter.LIMIT, Parameter.PREFIX),
+                Route.get(
+                                "/v1/convergence/{key}",
+                                _ -> ApiResponse.json(200, new ConvergenceDocument(random.nextDouble(), 9, 120)))
+                        .takes(Parameter.SCOPE),
+                Route.get(
+                                "/v1/watch",
+                                _ -> ApiResponse.stream(channel -> {
+                                    Wanted wanted = new Wanted(
+                                            Scope.SWARM,
+                                            true,
+                                            new KeyPrefixes(List.of()),
+                                            true,
+                                            self(),
+                                            () -> KeyEnds.NONE);
+                                    Watch watch = new Watch(new EventStream(channel), feed, "change", wanted);
+                                    watch.begin(null, TimeUnit.SECONDS.toNanos(10));
+                                    return watch;
+                                }))
+                        .takes(Parameter.OF, Parameter.INTERNAL));
+    }
+
+    private VersionDocument version() {
+        return new VersionDocument("test", Documents.hex(self()), "agent-0", "127.0.0.1:1", 0, null);
+    }
+
+    private synchronized MembersDocument members() {
+        return new MembersDocument(
+                members.stream()
+                        .map(member -> MemberDocument.of(member, self()))
+                        .toList(),
+                members.size());
+    }
+
+    private HealthDocument health() {
+        return new HealthDocument(true, true, "ready", members.size(), KEYS, "", "", "ok", List.of());
+    }
+
+    /** Has the swarm change so often from now on. */
+    void change(int perSecond) {
+        var _ = clock.scheduleAtFixedRate(
+                this::change, 0, TimeUnit.SECONDS.toNanos(1) / perSecond, TimeUnit.NANOSECONDS);
+    }
+
+    private synchronized void change() {
+        Member member = members.get(1 + random.nextInt(members.size() - 1));
+        if (random.nextInt(WRITES_A_MEMBER) == 0) {
+            doubt(suspects.size() < SUSPECTS ? members.indexOf(member) : suspects.remove());
+        } else {
+            byte[] key = ("load/" + random.nextInt(KEYS)).getBytes(StandardCharsets.UTF_8);
+            byte[] value = Long.toString(random.nextLong()).getBytes(StandardCharsets.UTF_8);
+            Origin origin = new Origin(Version.of(System.currentTimeMillis(), 0), member.id(), Scope.SWARM);
+            long delay = TimeUnit.MILLISECONDS.toNanos(5 + random.nextInt(90));
+            feed.event(new Event.EntryApplied(Entry.put(origin, key, value, hasher), member.id(), 1, delay));
+        }
+        feed.shown();
+    }
+
+    /** Has a live member be suspected, or a suspected one refute that. */
+    private void doubt(int number) {
+        Member member = members.get(number);
+        boolean live = member.status() == Status.ALIVE;
+        if (live) {
+            suspects.add(number);
+        }
+        members.set(number, member.with(member.incarnation() + 1, live ? Status.SUSPECT : Status.ALIVE));
+        feed.event(new Event.MemberChanged(members.get(number), member.status()));
+    }
+
+    /** Has a member die. */
+    synchronized void kill(int number) {
+        Member member = members.get(number);
+        members.set(number, member.with(Status.DEAD));
+        feed.event(new Event.MemberChanged(members.get(number), member.status()));
+        feed.shown();
+    }
+
+    @Override
+    public void close() {
+        clock.shutdownNow();
+        listener.close();
+        threads.close();
+    }
+
+    /** Serves the page for a while, to look at: the port, the members, the changes a second and the minutes. */
+    public static void main(String... words) throws Exception {
+        try (SyntheticSwarm swarm = new SyntheticSwarm(Integer.parseInt(words[0]), Integer.parseInt(words[1]))) {
+            swarm.change(Integer.parseInt(words[2]));
+            System.out.println(swarm.address());
+            var _ = new CountDownLatch(1)
+                    .await(Duration.ofMinutes(Long.parseLong(words[3])).toSeconds(), TimeUnit.SECONDS);
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.http;
+
+import org.jspecify.annotations.NullMarked;

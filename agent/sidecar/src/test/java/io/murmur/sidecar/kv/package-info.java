@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.kv;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,236 @@
+package io.murmur.sidecar.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeysDocument;
+import io.murmur.sidecar.ledger.LedgerDocuments.LedgerProofDocument;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.telemetry.Dashboards;
+import io.murmur.sidecar.telemetry.Observed;
+import io.murmur.sidecar.telemetry.OtlpReceiver;
+import io.murmur.sidecar.telemetry.OtlpReceiver.Told;
+import io.murmur.sidecar.testing.Ports;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three agents found a ledger by gossip, and are used by the commands. */
+@Timeout(180)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class LedgerSwarmIT {
+    private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
+    private static final List<String> NAMES = List.of("ada", "ben", "cleo");
+    private static final List<Integer> METRICS = Ports.free(3);
+
+    @TempDir
+    private static Path folder = Path.of("");
+
+    private static OtlpReceiver receiver;
+    private static LocalLedger swarm;
+
+    @BeforeAll
+    static void start() throws Exception {
+        receiver = new OtlpReceiver();
+        swarm = new LocalLedger(folder, NAMES.toArray(String[]::new));
+        for (String name : NAMES) {
+            swarm.start(
+                    name,
+                    Map.of(
+                            "telemetry.endpoint",
+                            receiver.endpoint(),
+                            "telemetry.interval",
+                            "500ms",
+                            "telemetry.prometheus",
+                            "127.0.0.1:" + METRICS.get(NAMES.indexOf(name))));
+        }
+        swarm.awaitLeaders();
+        Observed.send(Observed.request(swarm.agent("ben"), "/v1/ledger/traced")
+                .header("traceparent", "00-" + TRACE + "-00f067aa0ba902b7-01")
+                .PUT(BodyPublishers.ofString("value")));
+    }
+
+    @AfterAll
+    static void stop() {
+        swarm.close();
+        receiver.close();
+    }
+
+    @Test
+    void whatOneAgentAcknowledgesTheNextOneReads() {
+        String cursor = Json.read(swarm.at("ada", "ledger list --json").done(), LedgerKeysDocument.class)
+                .cursor();
+        swarm.at("ada", "ledger put colour red --if-version=0").done();
+        assertEquals("red", swarm.at("ben", "ledger get colour").done());
+        swarm.at("cleo", "ledger cas colour red blue").done();
+        assertEquals(1, swarm.at("ada", "ledger cas colour red green").code());
+        assertEquals(
+                "colour = blue", swarm.at("ben", "ledger list --prefix=col").done());
+        swarm.at("ben", "ledger delete colour").done();
+        assertEquals(1, swarm.at("cleo", "ledger get colour").code());
+        assertEquals("-5", swarm.at("cleo", "ledger add stock -5").done());
+        assertEquals(
+                "put colour = red\nput colour = blue\ndelete colour",
+                swarm.at("cleo", "ledger watch --prefix=col --count=3 --since=" + cursor)
+                        .done());
+    }
+
+    @Test
+    void commandsUnderALockRunOneAfterTheOtherWithRisingTokens() throws Exception {
+        Path tokens = Files.createFile(folder.resolve("tokens"));
+        // the file comes as @FILE, which must reach the command unread
+        String script = "f=${0#@}; mkdir $f.in && echo $MURMUR_LOCK_TOKEN >>$f && sleep 0.1 && rmdir $f.in && exit 7";
+        NAMES.stream()
+                .map(name -> lock(name, "--ttl=5m job", script, "@" + tokens))
+                .toList()
+                .forEach(run -> assertEquals(7, run.join().code(), run.join().err()));
+
+        List<Long> seen = Files.readAllLines(tokens).stream().map(Long::valueOf).toList();
+        assertEquals(List.copyOf(new TreeSet<>(seen)), seen);
+        assertEquals(1, swarm.at("ada", "ledger holders job").code());
+    }
+
+    private static CompletableFuture<Ran> lock(String agent, String words, String script, String argument) {
+        return CompletableFuture.supplyAsync(
+                () -> swarm.at(agent, "lock --wait=1m " + words, "--", "sh", "-c", script, argument),
+                Thread.ofPlatform()::start);
+    }
+
+    @Test
+    void aStrangerVerifiesAProofAndNoChangedOne() throws Exception {
+        swarm.at("ada", "ledger put price ten").done();
+        String proof = swarm.at("ben", "ledger proof price").done();
+        String signers = NAMES.stream()
+                .map(name -> swarm.agent(name).node().writer().hex())
+                .collect(Collectors.joining(",", "--signer=", ""));
+        String root =
+                "--root=" + Json.read(proof, LedgerProofDocument.class).anchor().root();
+
+        assertTrue(verify(proof, signers).done().startsWith("price = ten"));
+        assertTrue(verify(proof, root).done().startsWith("price = ten"));
+        assertTrue(verify(swarm.at("cleo", "ledger proof none").done(), signers)
+                .done()
+                .startsWith("none is missing"));
+        assertEquals(1, verify(proof.replace("\"ten\"", "\"one\""), root).code());
+        assertEquals(
+                1,
+                verify(proof.replace("\"position\":", "\"position\":1"), root).code());
+        assertEquals(1, verify(proof, "--root=" + "1".repeat(64)).code());
+        assertEquals(1, verify(proof, "--signer=" + "1".repeat(32)).code());
+        assertEquals(2, verify("{}", root).code());
+    }
+
+    @Test
+    void aWriteIsProvedAfterItsKeyHasChanged() throws Exception {
+        long version = Json.read(swarm.at("ada", "ledger put bid low --json").done(), LedgerKeyDocument.class)
+                .version();
+        swarm.at("ada", "ledger put bid high").done();
+        String proof =
+                swarm.at("ben", "ledger proof bid --at-version=" + version).done();
+        String signer = "--signer=" + swarm.agent("ben").node().writer().hex();
+        assertTrue(verify(proof, signer).done().startsWith("bid = low"));
+        assertEquals(
+                1,
+                verify(proof.replace("\"write\":" + version + ",", ""), signer).code());
+        assertEquals(1, swarm.at("ben", "ledger proof bid --at-version=999999").code());
+    }
+
+    private static Ran verify(String proof, String trusted) throws IOException {
+        return Ran.of(
+                "ledger",
+                "verify",
+                trusted,
+                Files.writeString(folder.resolve("proof"), proof).toString());
+    }
+
+    @Test
+    void theAgentsTellEveryMetricOfTheLedgersDashboard() throws Exception {
+        Set<String> untold = new TreeSet<>();
+        Dashboards.panels().stream()
+                .filter(panel -> panel.title().startsWith("Murmur / Ledger"))
+                .forEach(panel -> untold.addAll(panel.metrics()));
+        assertTrue(untold.size() > 10);
+        for (int port : METRICS) {
+            String told = Observed.get(URI.create("http://127.0.0.1:" + port + "/metrics"), "text/plain");
+            untold.removeIf(metric -> told.contains("\n" + metric + "{"));
+        }
+        assertEquals(Set.of(), untold);
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void oneTraceLeadsFromTheRequestToEveryReplica() throws Exception {
+        String route = "PUT /v1/ledger/{key}";
+        receiver.await(
+                "the whole trace",
+                () -> spans(route).count() == 1
+                        && spans("replicate").findAny().isPresent()
+                        && spans("apply").map(Told::agent).distinct().count() == 3);
+
+        assertEquals(
+                spans(route).map(Told::id).toList(),
+                Stream.concat(spans("replicate"), spans("apply"))
+                        .map(Told::parent)
+                        .distinct()
+                        .toList());
+    }
+
+    private static Stream<Told> spans(String name) {
+        return receiver.spans().stream()
+                .filter(told ->
+                        told.trace().equals(TRACE) && told.span().getName().equals(name));
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aDeadAgentLosesItsLocksAndAMinorityAnswersNothing() throws Exception {
+        Path pid = folder.resolve("pid");
+        CompletableFuture<Ran> holder = lock("cleo", "--ttl=15s chief", "echo $$ >$0; exec sleep 170", pid.toString());
+        receiver.await("the command runs", () -> pid.toFile().length() > 0);
+        assertEquals(1, swarm.at("ada", "lock --wait=0s chief", "--", "true").code());
+
+        swarm.stop("cleo");
+        assertEquals(3, holder.join().code());
+        assertTrue(
+                ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).isEmpty());
+        swarm.at("ada", "lock --ttl=5m --wait=1m chief", "--", "true").done();
+
+        swarm.stop("ben");
+        Sidecar alone = swarm.agent("ada");
+        receiver.await(
+                "its health says so",
+                () -> alone.node().troubles().reason(Trouble.LEDGER).contains("no leader"));
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            assertEquals(
+                    503,
+                    http.send(
+                                    Observed.request(alone, "/v1/ledger/traced?deadline=200ms")
+                                            .build(),
+                                    BodyHandlers.discarding())
+                            .statusCode());
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.murmur.sidecar.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.testing.Launched;
+import io.murmur.sidecar.testing.Ports;
+import io.murmur.sidecar.testing.Program;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WithoutLedgerIT {
+    private static final Pattern OF_LEDGER = Pattern.compile(
+            "^(io\\.murmur\\.(ledger|sidecar\\.ledger\\.Ledger(Host|Cards|Gossip|Roots)|telemetry\\.Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
+
+    @Test
+    void anAgentWithoutTheLedgerLoadsNoneOfItsClasses(@TempDir Path folder) throws Exception {
+        String api = "127.0.0.1:" + Ports.free(1).getFirst();
+        Map<String, String> settings = Map.of(
+                "MURMUR_SECURITY_KEYS",
+                Keyring.generate(new SecureRandom()),
+                "JDK_JAVA_OPTIONS",
+                "-Xlog:class+load:file=classes:none");
+        try (Program agent = Launched.start(folder, "ada", settings, "--bind=127.0.0.1:0", "--api=" + api)) {
+            agent.awaitAnswer(URI.create("http://" + api + "/v1/health"));
+            assertTrue(Ran.of("ledger", "get", "key", "--api=" + api).err().contains("set ledger.bind"));
+            agent.end();
+        }
+
+        List<String> loaded = Files.readAllLines(folder.resolve("classes"));
+        assertTrue(loaded.stream().anyMatch(line -> line.startsWith(Sidecar.class.getName())));
+        assertEquals(List.of(), loaded.stream().filter(OF_LEDGER.asPredicate()).toList());
+    }
+}

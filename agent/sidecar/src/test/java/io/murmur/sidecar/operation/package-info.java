@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.sidecar.operation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,248 @@
+package io.murmur.sidecar.service;
+
+import static io.murmur.sidecar.http.Requests.assertProblem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.murmur.config.Config;
+import io.murmur.config.ConfigReader;
+import io.murmur.config.HostPort;
+import io.murmur.config.Tags;
+import io.murmur.sidecar.http.Events;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.http.Requests;
+import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.service.ServiceDocuments.InstanceDocument;
+import io.murmur.sidecar.service.ServiceDocuments.InstancesDocument;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Services and tags of real agents, as their applications use them. */
+@Timeout(60)
+class ServicesIT {
+    private static final HostPort ANY = new HostPort("127.0.0.1", 0);
+
+    private final Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
+    private final List<Sidecar> swarm = new ArrayList<>();
+
+    @AfterEach
+    void stop() {
+        swarm.forEach(Sidecar::close);
+    }
+
+    private Requests join(String zone, Tags tags) throws Exception {
+        List<HostPort> seeds = swarm.isEmpty()
+                ? List.of()
+                : List.of(new HostPort(
+                        "127.0.0.1", swarm.getFirst().node().self().address().port()));
+        Config base = Config.DEFAULT;
+        Config.Api api = base.api();
+        Config config = base.with(new Config.Agent(
+                        "agent-" + swarm.size(),
+                        zone,
+                        ANY,
+                        "",
+                        seeds,
+                        base.agent().leave(),
+                        tags))
+                .with(new Config.Api(true, ANY, false, api.bodyMax(), api.writeWait(), 16, 8, api.heartbeat()));
+        Sidecar sidecar = Sidecar.start(config, keyring, "test", List.of());
+        swarm.add(sidecar);
+        return Requests.to(sidecar);
+    }
+
+    /** Follows a service until it is as wanted. */
+    private static List<InstanceDocument> await(Requests agent, String path, Predicate<List<InstanceDocument>> wanted)
+            throws IOException, InterruptedException {
+        try (Events events = agent.events("/v1/services/" + path, null)) {
+            List<InstanceDocument> found;
+            do {
+                found = Json.read(events.next().data(), InstancesDocument.class).instances();
+            } while (!wanted.test(found));
+            return found;
+        }
+    }
+
+    private static InstanceDocument register(Requests agent, String name, String body)
+            throws IOException, InterruptedException {
+        HttpResponse<String> answer = agent.put("/v1/services/" + name, body);
+        assertEquals(200, answer.statusCode(), answer.body());
+        return Json.read(answer.body(), InstanceDocument.class);
+    }
+
+    @Test
+    void aServiceIsFoundByOthersWhileItsPortAnswers() throws Exception {
+        Requests ada = join("", Tags.NONE);
+        Requests ben = join("", Tags.NONE);
+        try (ServerSocket web = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            int port = web.getLocalPort();
+            String body = "{\"port\":%d,\"check\":{\"tcp\":\"127.0.0.1:%d\",\"every\":\"1s\"}}".formatted(port, port);
+            InstanceDocument told = register(ada, "web", body);
+            assertTrue(told.healthy(), told.toString());
+            List<InstanceDocument> found = await(ben, "web/watch", some -> !some.isEmpty());
+            assertEquals(List.of(told), found);
+            assertEquals("127.0.0.1", told.address());
+            assertEquals(port, told.port());
+        }
+        await(ben, "web/watch", List::isEmpty);
+        List<InstanceDocument> sick = await(ben, "web/watch?health=any", some -> true);
+        assertFalse(sick.getFirst().healthy());
+        assertTrue(String.valueOf(sick.getFirst().reason()).contains("refused"), sick.toString());
+    }
+
+    @Test
+    void aServiceOfADeadAgentIsGoneAndOneThatIsTakenBackToo() throws Exception {
+        Requests ada = join("", Tags.NONE);
+        Requests ben = join("", Tags.NONE);
+        register(ada, "web", "{port: 80}");
+        register(ben, "web", "{\"port\":81,\"id\":\"second\"}");
+        await(ada, "web/watch", some -> some.size() == 2);
+        swarm.getLast().node().kill();
+        assertEquals(
+                80, await(ada, "web/watch", some -> some.size() == 1).getFirst().port());
+        assertEquals(204, ada.delete("/v1/services/web").statusCode());
+        assertProblem(404, ada.delete("/v1/services/web"));
+        assertEquals("{\"services\":[]}", ada.get("/v1/services").body());
+    }
+
+    @Test
+    void theNearestComesFirstAndTagsChoose() throws Exception {
+        Requests ada = join("eu/1a", new Tags(Map.of("role", "db")));
+        Requests ben = join("us/1a", new Tags(Map.of("role", "worker")));
+        Requests cleo = join("eu/1b", new Tags(Map.of("role", "worker")));
+        register(ben, "web", "{\"port\":81}");
+        register(cleo, "web", "{\"port\":82,\"tags\":{\"version\":\"2\"}}");
+        List<InstanceDocument> both = await(ada, "web/watch", some -> some.size() == 2);
+        assertEquals(
+                List.of("agent-2", "agent-1"),
+                both.stream().map(InstanceDocument::agentName).toList());
+        assertEquals(1, await(ada, "web/watch?where=version!=2", some -> true).size());
+        await(ada, "web/watch?where=role=worker", some -> some.size() == 2);
+        assertEquals(
+                1,
+                await(ada, "web/watch?where=role=worker,version=2", some -> true)
+                        .size());
+        assertEquals(
+                0,
+                await(ada, "web/watch?where=role=worker&where=version=3", some -> true)
+                        .size());
+        assertTrue(ada.get("/v1/members?where=role=db").body().contains("agent-0"));
+        assertFalse(ada.get("/v1/members?where=role=db").body().contains("agent-1"));
+        assertEquals(
+                "{\"tags\":{\"role\":\"web\"}}", ada.put("/v1/tags/role", "web").body());
+        assertFalse(ada.get("/v1/members?where=role=db").body().contains("agent-0"));
+        assertProblem(400, ada.get("/v1/members?where=role"));
+        assertProblem(400, ada.put("/v1/tags/role", "a,b"));
+        assertEquals("{\"tags\":{}}", ada.delete("/v1/tags/role").body());
+    }
+
+    @Test
+    void aServiceWithATtlNeedsHeartbeats() throws Exception {
+        Requests ada = join("", Tags.NONE);
+        assertTrue(
+                register(ada, "job", "{\"port\":80,\"check\":{\"ttl\":\"1s\"}}").healthy());
+        await(ada, "job/watch", List::isEmpty);
+        assertEquals(
+                204,
+                ada.send(ada.request("/v1/services/job/beat").POST(BodyPublishers.noBody()))
+                        .statusCode());
+        await(ada, "job/watch", some -> !some.isEmpty());
+    }
+
+    @Test
+    void aServiceIsKeptWhenItsAgentStartsAgain(@TempDir Path folder) throws Exception {
+        Config config = ConfigReader.read("test", """
+                agent: {bind: "127.0.0.1:0"}
+                api: {bind: "127.0.0.1:0"}
+                store: {dataDir: "%s"}
+                """.formatted(folder), Map.of());
+        Sidecar first = Sidecar.start(config, keyring, "test", List.of());
+        register(Requests.to(first), "web", "{\"port\":80,\"check\":{\"ttl\":\"1m\"}}");
+        register(Requests.to(first), "silent", "{port: 80, check: {ttl: 1s}}");
+        await(Requests.to(first), "silent/watch", List::isEmpty);
+        first.leave();
+        try (Sidecar second = Sidecar.start(config, keyring, "test", List.of())) {
+            Requests again = Requests.to(second);
+            assertEquals(1, await(again, "web/watch", some -> !some.isEmpty()).size());
+            HttpRequest.Builder beat = again.request("/v1/services/web/beat").POST(BodyPublishers.noBody());
+            assertEquals(204, again.send(beat).statusCode());
+            assertEquals(List.of(), await(again, "silent/watch", some -> true), "a restart is no heartbeat");
+        }
+    }
+
+    @Test
+    void whatMakesNoSenseOrReachesTooFarIsRefused() throws Exception {
+        Requests ada = join("", Tags.NONE);
+        assertProblem(400, ada.put("/v1/services/web", "{}"));
+        assertProblem(400, ada.put("/v1/services/web", "{\"port\":80,\"prot\":1}"));
+        assertProblem(400, ada.put("/v1/services/Web", "{\"port\":80}"));
+        HttpResponse<String> command =
+                ada.put("/v1/services/web", "{\"port\":80,\"check\":{\"command\":[\"/bin/true\"]}}");
+        assertProblem(403, command);
+        assertTrue(command.body().contains("only from the configuration file"), command.body());
+        assertEquals("{\"services\":[]}", ada.get("/v1/services").body());
+    }
+
+    @Test
+    void prometheusGetsTargets() throws Exception {
+        Requests ada = join("", new Tags(Map.of("rack", "r7", "a.b", "of the agent")));
+        register(ada, "web", "{\"port\":81,\"tags\":{\"a.b\":\"c\"}}");
+        String targets = ada.get("/v1/targets?service=web").body();
+        assertTrue(targets.contains("\"__meta_murmur_tag_rack\":\"r7\""), targets);
+        assertTrue(targets.startsWith("[{\"targets\":[\"127.0.0.1:81\"],\"labels\":{"), targets);
+        assertTrue(targets.contains("\"__meta_murmur_tag_a_b\":\"c\""), targets);
+        assertEquals("[]", ada.get("/v1/targets").body());
+    }
+
+    @Test
+    void aSlowCheckTellsItsReasonAndRegisteringAgainKeepsIt() throws Exception {
+        Requests ada = join("", Tags.NONE);
+        HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        web.start();
+        try {
+            String body = "{port: 80, check: {http: 'http://127.0.0.1:%d/', within: 9s}}"
+                    .formatted(web.getAddress().getPort());
+            register(ada, "web", body);
+            await(
+                    ada,
+                    "web/watch?health=any",
+                    some -> "answers 404".equals(some.getFirst().reason()));
+            assertEquals("answers 404", register(ada, "web", body).reason());
+        } finally {
+            web.stop(0);
+        }
+    }
+
+    @Test
+    void aRefusedChangeLeavesTheServiceAsItWas() throws Exception {
+        Requests ada = join("", Tags.NONE);
+        register(ada, "web", "{port: 80, check: {ttl: 1m}}");
+        String tooLong = "http://127.0.0.1:" + ada.address().getPort() + "/" + "x".repeat(17_000);
+
+        assertProblem(413, ada.put("/v1/services/web", "{port: 81, check: {http: '" + tooLong + "'}}"));
+
+        assertEquals(
+                204,
+                ada.send(ada.request("/v1/services/web/beat").POST(BodyPublishers.noBody()))
+                        .statusCode());
+        assertEquals(80, await(ada, "web/watch", some -> true).getFirst().port());
+    }
+}

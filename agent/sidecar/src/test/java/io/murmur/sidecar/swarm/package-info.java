@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.swarm;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,48 @@
+package io.murmur.sidecar.testing;
+
+import io.murmur.sidecar.Main;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Agents in processes of their own, of the classes that the test itself runs with. */
+public final class Launched {
+    private Launched() {}
+
+    /**
+     * Starts {@code murmur agent}.
+     *
+     * @param settings by the names of their variables
+     * @param options of the command
+     */
+    public static Program start(Path folder, String name, Map<String, String> settings, String... options)
+            throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
+                "-cp",
+                classPath(),
+                Main.class.getName(),
+                "agent",
+                "--name",
+                name));
+        command.addAll(List.of(options));
+        return Program.start(name, folder, command, settings);
+    }
+
+    private static String classPath() {
+        return Main.class.getClassLoader() instanceof URLClassLoader loader
+                ? Stream.of(loader.getURLs()).map(URL::getPath).collect(Collectors.joining(File.pathSeparator))
+                : String.valueOf(System.getProperty("java.class.path"));
+    }
+}

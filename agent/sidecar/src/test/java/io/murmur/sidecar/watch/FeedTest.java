@@ -1,0 +1,68 @@
+package io.murmur.sidecar.watch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class FeedTest {
+    private final Feed feed = new Feed(1, 4, 1 << 20);
+
+    @Test
+    void tellsNobodyOfAChangeThatTheAgentDoesNotShowYet() {
+        AtomicInteger told = new AtomicInteger();
+        feed.listen(told::incrementAndGet);
+        change(1);
+        assertEquals(0, told.get());
+        assertEquals(0, feed.from(0, 10).changes().size());
+        feed.shown();
+        assertEquals(1, told.get());
+        assertEquals(1, feed.from(0, 10).changes().size());
+        feed.shown();
+        assertEquals(1, told.get(), "nothing changed since");
+    }
+
+    @Test
+    void aWatchThatBeginsBetweenAChangeAndItsShowingIsToldOfIt() {
+        change(1);
+        long begun = feed.position();
+        feed.shown();
+        assertEquals(1, feed.from(begun, 10).changes().size());
+    }
+
+    @Test
+    void moreChangesAtOnceThanAreRememberedAreLostOnceTheyShow() {
+        change(6);
+        assertFalse(feed.from(0, 10).lost());
+        feed.shown();
+        assertTrue(feed.from(0, 10).lost());
+        assertFalse(feed.from(feed.position(), 10).lost());
+    }
+
+    @Test
+    void longEntriesAreForgottenSooner() {
+        Feed narrow = new Feed(1, 100, 10_000);
+        for (int i = 1; i <= 50; i++) {
+            narrow.event(new Event.EntryWritten(
+                    Entry.put(new Origin(i, 1, Scope.SWARM), new byte[] {1}, new byte[1_000], new Hasher())));
+        }
+        narrow.shown();
+        int remembered = narrow.from(0, 100).changes().size();
+        assertTrue(remembered >= 9 && remembered <= 11, remembered + " changes");
+        assertTrue(narrow.from(0, 100).lost());
+    }
+
+    private void change(int times) {
+        for (int i = 1; i <= times; i++) {
+            feed.event(new Event.EntryWritten(
+                    Entry.put(new Origin(i, 1, Scope.SWARM), new byte[] {1}, new byte[0], new Hasher())));
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.watch;
+
+import org.jspecify.annotations.NullMarked;

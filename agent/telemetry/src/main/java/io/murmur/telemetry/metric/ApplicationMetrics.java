@@ -1,0 +1,62 @@
+package io.murmur.telemetry.metric;
+
+import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurAttributes.DnsOutcome;
+import io.murmur.schema.MurmurAttributes.HandlerOutcome;
+import io.murmur.schema.MurmurAttributes.ServiceHealth;
+import io.murmur.schema.MurmurMetrics;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableLongCounter;
+import io.opentelemetry.api.metrics.ObservableLongGauge;
+import io.opentelemetry.api.metrics.ObservableLongMeasurement;
+import java.util.function.Supplier;
+
+/** Tells the health of an agent's services, and counts its handlers' commands and its answers of DNS. */
+public final class ApplicationMetrics implements AutoCloseable {
+    public static final int SERIES =
+            ServiceHealth.values().length + HandlerOutcome.values().length + DnsOutcome.values().length;
+
+    private final ObservableLongGauge services;
+    private final ObservableLongCounter handlerRuns;
+    private final ObservableLongCounter dnsAnswers;
+    private volatile Supplier<ApplicationCounts> counts = () -> ApplicationCounts.NONE;
+
+    public ApplicationMetrics(Meter meter) {
+        services = MurmurMetrics.serviceInstances(meter).buildWithCallback(this::tellServices);
+        handlerRuns = MurmurMetrics.handlerRuns(meter).buildWithCallback(this::tellHandlerRuns);
+        dnsAnswers = MurmurMetrics.dnsAnswers(meter).buildWithCallback(this::tellDnsAnswers);
+    }
+
+    public void follows(Supplier<ApplicationCounts> now) {
+        counts = now;
+    }
+
+    private void tellServices(ObservableLongMeasurement to) {
+        counts.get()
+                .services()
+                .forEach((health, count) ->
+                        to.record(count, Attributes.of(MurmurAttributes.SERVICE_HEALTH, health.value())));
+    }
+
+    private void tellHandlerRuns(ObservableLongMeasurement to) {
+        counts.get()
+                .handlerRuns()
+                .forEach((outcome, count) ->
+                        to.record(count, Attributes.of(MurmurAttributes.HANDLER_OUTCOME, outcome.value())));
+    }
+
+    private void tellDnsAnswers(ObservableLongMeasurement to) {
+        counts.get()
+                .dnsAnswers()
+                .forEach((outcome, count) ->
+                        to.record(count, Attributes.of(MurmurAttributes.DNS_OUTCOME, outcome.value())));
+    }
+
+    @Override
+    public void close() {
+        services.close();
+        handlerRuns.close();
+        dnsAnswers.close();
+    }
+}

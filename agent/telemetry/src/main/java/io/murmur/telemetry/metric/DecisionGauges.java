@@ -1,0 +1,73 @@
+package io.murmur.telemetry.metric;
+
+import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.voting.chain.DecisionView;
+import io.murmur.hierarchical.voting.chain.DecisionView.Poll;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.schema.MurmurAttributes.QuestionState;
+import io.murmur.schema.MurmurMetrics;
+import io.murmur.telemetry.vocabulary.Series;
+import io.opentelemetry.api.metrics.BatchCallback;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableLongMeasurement;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gauges of the questions and voters that one agent knows. They are read at each collection, and report nothing as long as the
+ * agent knows of no voters.
+ */
+public final class DecisionGauges implements AutoCloseable {
+    /** One for each state of a question, one for the voters, and one for whether the agent is one. */
+    public static final int SERIES = Series.QUESTIONS.size() + 2;
+
+    private final ObservableLongMeasurement questions;
+    private final ObservableLongMeasurement voters;
+    private final ObservableLongMeasurement voter;
+    private final BatchCallback callback;
+    private volatile @Nullable Supplier<DecisionView> decisions;
+
+    public DecisionGauges(Meter meter) {
+        questions = MurmurMetrics.questionOpen(meter).buildObserver();
+        voters = MurmurMetrics.epochVoters(meter).buildObserver();
+        voter = MurmurMetrics.agentVoter(meter).buildObserver();
+        callback = meter.batchCallback(this::tell, questions, voters, voter);
+    }
+
+    public void decides(Supplier<DecisionView> now) {
+        decisions = now;
+    }
+
+    @Override
+    public void close() {
+        callback.close();
+    }
+
+    private void tell() {
+        Supplier<DecisionView> known = decisions;
+        DecisionView now = known == null ? DecisionView.NONE : known.get();
+        Founding founding = now.founding();
+        if (founding != null) {
+            VoterSet all = founding.epoch().voterSet();
+            questions(now, all);
+            voters.record(founding.epoch().votes());
+            voter.record(now.self() >= 0 && all.weight(now.self()) > 0 ? 1 : 0);
+        }
+    }
+
+    @SuppressWarnings("EnumOrdinal") // series are in the order of the constants
+    private void questions(DecisionView now, VoterSet voters) {
+        long nowMillis = System.currentTimeMillis();
+        Map<QuestionState, Long> counts = new EnumMap<>(QuestionState.class);
+        now.open().forEach(poll -> counts.merge(state(poll, voters, nowMillis), 1L, Long::sum));
+        for (QuestionState state : QuestionState.values()) {
+            questions.record(counts.getOrDefault(state, 0L), Series.QUESTIONS.get(state.ordinal()));
+        }
+    }
+
+    private static QuestionState state(Poll poll, VoterSet voters, long nowMillis) {
+        return poll.isDue(voters, nowMillis) ? QuestionState.DUE : QuestionState.ANSWERING;
+    }
+}

@@ -1,0 +1,69 @@
+package io.murmur.telemetry.metric;
+
+import io.murmur.hierarchical.election.ElectionEvent;
+import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.protocol.host.Event;
+import io.murmur.telemetry.vocabulary.Series;
+import io.opentelemetry.context.Context;
+
+/**
+ * Measures events: how long exchanges, probes, elections and decisions took, and after which time and over how many agents entries
+ * arrived.
+ */
+public final class Distributions {
+    /** Exchanges, probes and elections by their attributes; delays, hops and decisions have none. */
+    public static final int SERIES = Series.AGREEMENTS.size() + Series.PROBES.size() + Series.LEVELS.size() + 3;
+
+    private static final double NANOS = 1e-9;
+
+    private final Histograms histograms;
+
+    public Distributions(Histograms histograms) {
+        this.histograms = histograms;
+    }
+
+    /** Within {@code context}, so that a recorded span becomes the exemplar of its value. */
+    @SuppressWarnings("EnumOrdinal") // series are in the order of the constants
+    public void record(Event event, Context context) {
+        switch (event) {
+            case Event.ExchangeEnded e ->
+                histograms.record(Measure.EXCHANGES, e.agreement().ordinal(), e.durationNanos() * NANOS, context);
+            case Event.EntryApplied e -> applied(e, context);
+            case Event.ProbeEnded e ->
+                histograms.record(Measure.PROBES, e.outcome().ordinal(), e.durationNanos() * NANOS, context);
+            case Event.RoundBegan _,
+                    Event.DigestAnswered _,
+                    Event.EntryIgnored _,
+                    Event.RepairBegan _,
+                    Event.ExchangesUnanswered _,
+                    Event.MemberChanged _,
+                    Event.Throttled _,
+                    Event.EntryWritten _,
+                    Event.EntryEnded _,
+                    Event.EntryReturned _,
+                    Event.WriteRefused _,
+                    Event.DatagramRefused _,
+                    Event.TombstonesCollected _,
+                    Event.ContentFetched _,
+                    Event.ContentMissing _,
+                    Event.MemberForgotten _,
+                    Event.Refuted _,
+                    Event.TwinNoticed _,
+                    Event.TwinGone _,
+                    Event.AwarenessChanged _,
+                    Event.ClockChanged _,
+                    Event.LifecycleChanged _ -> {}
+            case TreeEvent.Elected(int level, long _, ElectionEvent.BecameLeader won) ->
+                histograms.record(Measure.ELECTIONS, level, won.candidacyNanos() * NANOS, context);
+            case DecisionEvent.Agreed agreed ->
+                histograms.record(Measure.DECISIONS, 0, agreed.durationNanos() * NANOS, context);
+            case Event.Extended _ -> {}
+        }
+    }
+
+    private void applied(Event.EntryApplied applied, Context context) {
+        histograms.record(Measure.DELAYS, 0, applied.delayNanos() * NANOS, context);
+        histograms.record(Measure.HOP_COUNTS, 0, applied.hops(), context);
+    }
+}

@@ -1,0 +1,154 @@
+package io.murmur.telemetry.metric;
+
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
+import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurAttributes.AgentTrouble;
+import io.murmur.schema.MurmurMetrics;
+import io.murmur.telemetry.vocabulary.Series;
+import io.murmur.telemetry.vocabulary.Vocabulary;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.BatchCallback;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableDoubleMeasurement;
+import io.opentelemetry.api.metrics.ObservableLongMeasurement;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gauges of what one agent holds and believes, and of its troubles. They are read at each collection. They report
+ * nothing until the host has named the source, and a host of many agents never does.
+ */
+public final class Gauges implements AutoCloseable {
+    /**
+     * One for each status of members, each trouble and each of the dead that are named, one for whether there is a leader, a
+     * term for each level, and one for each other gauge.
+     */
+    public static final int SERIES =
+            Series.MEMBERS.size() + Series.TROUBLES.size() + Holdings.DEAD_MAX + 1 + Series.LEVELS.size() + 4;
+
+    private final ObservableLongMeasurement entries;
+    private final ObservableLongMeasurement bytes;
+    private final ObservableLongMeasurement members;
+    private final ObservableLongMeasurement dead;
+    private final ObservableLongMeasurement leaders;
+    private final ObservableLongMeasurement terms;
+    private final ObservableLongMeasurement score;
+    private final ObservableLongMeasurement troubles;
+    private final ObservableDoubleMeasurement difference;
+    private final BatchCallback callback;
+    private volatile @Nullable Supplier<Holdings> holdings;
+    private volatile @Nullable Supplier<Set<AgentTrouble>> troubled;
+    private volatile BooleanSupplier hasVoters = () -> false;
+    private volatile int awareness;
+    private volatile double clockAheadSeconds;
+
+    public Gauges(Meter meter) {
+        entries = MurmurMetrics.stateSize(meter).buildObserver();
+        bytes = MurmurMetrics.stateUsage(meter).buildObserver();
+        members = MurmurMetrics.membershipSize(meter).buildObserver();
+        dead = MurmurMetrics.memberDead(meter).buildObserver();
+        leaders = MurmurMetrics.groupLeaders(meter).buildObserver();
+        terms = MurmurMetrics.leaderTerm(meter).buildObserver();
+        score = MurmurMetrics.agentAwarenessScore(meter).buildObserver();
+        troubles = MurmurMetrics.agentTroubles(meter).buildObserver();
+        difference = MurmurMetrics.clockDifference(meter).buildObserver();
+        callback = meter.batchCallback(
+                this::tell, entries, bytes, members, dead, leaders, terms, score, troubles, difference);
+    }
+
+    public void holds(Supplier<Holdings> now) {
+        holdings = now;
+    }
+
+    public void troubled(Supplier<Set<AgentTrouble>> now) {
+        troubled = now;
+    }
+
+    public void hasVoters(BooleanSupplier now) {
+        hasVoters = now;
+    }
+
+    public void awareness(int now) {
+        awareness = now;
+    }
+
+    public void clockAhead(double seconds) {
+        clockAheadSeconds = seconds;
+    }
+
+    @Override
+    public void close() {
+        callback.close();
+    }
+
+    private void tell() {
+        Supplier<Holdings> held = holdings;
+        if (held != null) {
+            Holdings now = held.get();
+            entries.record(now.entries());
+            bytes.record(now.bytes());
+            members(now);
+            now.dead().forEach(this::dead);
+            if (now.group() != null) {
+                group(now.group());
+            }
+            score.record(awareness);
+            difference.record(clockAheadSeconds);
+        }
+        Supplier<Set<AgentTrouble>> known = troubled;
+        if (known != null) {
+            troubles(known.get());
+        }
+    }
+
+    /** Every kind, whether the agent is in it or not: an alert must know what it waits for. */
+    @SuppressWarnings("EnumOrdinal") // series are in the order of the constants
+    private void troubles(Set<AgentTrouble> now) {
+        for (AgentTrouble trouble : AgentTrouble.values()) {
+            // Only swarms with voters pay for that series.
+            if (trouble != AgentTrouble.QUORUM || hasVoters.getAsBoolean()) {
+                troubles.record(now.contains(trouble) ? 1 : 0, Series.TROUBLES.get(trouble.ordinal()));
+            }
+        }
+    }
+
+    @SuppressWarnings("EnumOrdinal") // series are in the order of the constants
+    private void members(Holdings now) {
+        for (Status status : Status.values()) {
+            Attributes state = Series.MEMBERS.get(status.ordinal());
+            Attributes series = now.group() == null
+                    ? state
+                    : state.toBuilder().putAll(id(now.group().id())).build();
+            members.record(now.members().getOrDefault(status, 0), series);
+        }
+    }
+
+    private void dead(Member member) {
+        dead.record(
+                1,
+                Attributes.of(
+                        MurmurAttributes.PEER_ID,
+                        Vocabulary.id(member.id()),
+                        MurmurAttributes.PEER_NAME,
+                        member.name(),
+                        MurmurAttributes.PEER_ZONE,
+                        Vocabulary.zone(member.zone().label())));
+    }
+
+    private void group(Holdings.Group group) {
+        leaders.record(group.led() ? 1 : 0, id(group.id()));
+        for (Holdings.Term term : group.terms()) {
+            Attributes series = id(term.group()).toBuilder()
+                    .put(MurmurAttributes.GROUP_LEVEL, (long) term.level())
+                    .build();
+            terms.record(term.term(), series);
+        }
+    }
+
+    private static Attributes id(long group) {
+        return Attributes.of(MurmurAttributes.GROUP_ID, Vocabulary.id(group));
+    }
+}

@@ -1,0 +1,78 @@
+package io.murmur.telemetry.metric;
+
+import io.opentelemetry.sdk.common.Clock;
+import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
+import io.opentelemetry.sdk.metrics.data.HistogramData;
+import io.opentelemetry.sdk.metrics.data.HistogramPointData;
+import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.export.MetricProducer;
+import io.opentelemetry.sdk.resources.Resource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The histograms of a host with many threads. Each thread records into {@link Buckets} of its own, and waits for no
+ * other. A collection reads the sums. There are no exemplars.
+ */
+public final class ThreadHistograms implements MetricProducer {
+    private final Clock clock = Clock.getDefault();
+    private final long startNanos = clock.now();
+    private final List<Buckets> threads;
+
+    /** @param count the number of threads */
+    public ThreadHistograms(int count) {
+        threads = Stream.generate(Buckets::new).limit(count).toList();
+    }
+
+    /** Those of each thread. */
+    public List<Buckets> threads() {
+        return threads;
+    }
+
+    @Override
+    public Collection<MetricData> produce(Resource resource) {
+        List<MetricData> all = new ArrayList<>();
+        for (Measure measure : Measure.ALL) {
+            List<HistogramPointData> points = IntStream.range(
+                            0, measure.series().size())
+                    .mapToObj(series -> point(measure, series))
+                    .filter(point -> point.getCount() > 0)
+                    .toList();
+            if (!points.isEmpty()) {
+                HistogramData data = HistogramData.create(AggregationTemporality.CUMULATIVE, points);
+                all.add(new HistogramMetric(resource, measure.metric(), data));
+            }
+        }
+        return all;
+    }
+
+    private HistogramPointData point(Measure measure, int series) {
+        long[] counts = new long[measure.bounds().size() + 1];
+        double sum = 0;
+        double least = Double.POSITIVE_INFINITY;
+        double greatest = 0;
+        for (Buckets thread : threads) {
+            for (int bucket = 0; bucket < counts.length; bucket++) {
+                counts[bucket] += thread.count(measure, series, bucket);
+            }
+            sum += thread.sum(measure, series);
+            least = Math.min(least, thread.least(measure, series));
+            greatest = Math.max(greatest, thread.greatest(measure, series));
+        }
+        return HistogramPointData.create(
+                startNanos,
+                clock.now(),
+                measure.series().get(series),
+                sum,
+                true,
+                least,
+                true,
+                greatest,
+                measure.bounds(),
+                Arrays.stream(counts).boxed().toList());
+    }
+}

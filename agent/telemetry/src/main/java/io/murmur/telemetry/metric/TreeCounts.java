@@ -1,0 +1,85 @@
+package io.murmur.telemetry.metric;
+
+import io.murmur.hierarchical.election.ElectionEvent;
+import io.murmur.hierarchical.election.ElectionRefusal;
+import io.murmur.hierarchical.group.TreeEvent;
+import io.murmur.hierarchical.spread.SpreadEvent;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.protocol.host.Event;
+import io.murmur.schema.MurmurAttributes.CountOutcome;
+import io.murmur.schema.MurmurAttributes.ElectionStep;
+import io.murmur.schema.MurmurAttributes.HierarchyChange;
+import io.murmur.telemetry.vocabulary.TreeVocabulary;
+
+/** Finds the {@link Cells} in which events of the second kernel are counted. */
+@SuppressWarnings("EnumOrdinal") // cells are laid out by ordinal, within one version of the code
+final class TreeCounts {
+    private static final int REFUSED_BY_ELECTION = Cells.REFUSALS;
+    private static final int REFUSED_BY_TREE = REFUSED_BY_ELECTION + ElectionRefusal.values().length;
+    private static final int REFUSED_BY_SPREAD = REFUSED_BY_TREE + TreeEvent.Reason.values().length;
+
+    private TreeCounts() {}
+
+    /** Counts an event of the second kernel. An event of an unknown extension only counts as an operation. */
+    static void count(Event.Extended event, Tally tally) {
+        switch (event) {
+            case TreeEvent.Elected(int _, long _, ElectionEvent elected) -> count(elected, tally);
+            case TreeEvent.Refused refused ->
+                tally.add(REFUSED_BY_TREE + refused.reason().ordinal(), 1);
+            case TreeEvent other -> count(other, tally);
+            case SpreadEvent spread -> count(spread, tally);
+            case DecisionEvent decision -> count(decision, tally);
+            default -> {}
+        }
+    }
+
+    private static void count(ElectionEvent event, Tally tally) {
+        ElectionStep step = TreeVocabulary.of(event);
+        if (step != null) {
+            tally.add(Cells.STEPS + step.ordinal(), 1);
+        }
+        if (event instanceof ElectionEvent.SteppedDown down) {
+            tally.add(Cells.RESIGNATIONS + TreeVocabulary.of(down.reason()).ordinal(), 1);
+        } else if (event instanceof ElectionEvent.Refused refused) {
+            tally.add(REFUSED_BY_ELECTION + refused.reason().ordinal(), 1);
+        }
+    }
+
+    private static void count(TreeEvent event, Tally tally) {
+        HierarchyChange change = TreeVocabulary.of(event);
+        CountOutcome outcome = TreeVocabulary.outcome(event);
+        if (change != null) {
+            tally.add(Cells.CHANGES + change.ordinal(), 1);
+        } else if (outcome != null) {
+            tally.add(Cells.COUNTS + outcome.ordinal(), 1);
+        }
+    }
+
+    private static void count(DecisionEvent event, Tally tally) {
+        switch (event) {
+            case DecisionEvent.EpochBegan _ -> tally.epochBegan();
+            case DecisionEvent.Asked _,
+                    DecisionEvent.Agreed _ -> {} // open questions are a gauge, and durations a histogram
+            case DecisionEvent.Voted _ -> tally.add(Cells.VOTES, 1);
+            case DecisionEvent.Decided decided ->
+                tally.add(Cells.RESULTS + decided.result().outcome().ordinal(), 1);
+            case DecisionEvent.RoundFailed _ -> tally.add(Cells.FAILED_ROUNDS, 1);
+            case DecisionEvent.Contradicted _ -> tally.add(Cells.CONTRADICTIONS, 1);
+            case DecisionEvent.Refused refused ->
+                tally.add(Cells.DECISION_REFUSALS + refused.reason().ordinal(), 1);
+        }
+    }
+
+    private static void count(SpreadEvent event, Tally tally) {
+        switch (event) {
+            case SpreadEvent.Carried carried -> {
+                tally.add(Cells.JOBS, 1);
+                tally.add(Cells.JOB_ENTRIES, carried.entries());
+            }
+            case SpreadEvent.Abandoned abandoned -> tally.add(Cells.ABANDONMENTS, abandoned.entries());
+            case SpreadEvent.Announced announced ->
+                tally.add(Cells.ANNOUNCEMENTS, (long) announced.contacts() * announced.entries());
+            case SpreadEvent.Refused _ -> tally.add(REFUSED_BY_SPREAD, 1);
+        }
+    }
+}

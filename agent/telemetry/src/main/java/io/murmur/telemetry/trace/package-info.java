@@ -1,0 +1,5 @@
+/** Spans, their ids, and sampling. */
+@NullMarked
+package io.murmur.telemetry.trace;
+
+import org.jspecify.annotations.NullMarked;

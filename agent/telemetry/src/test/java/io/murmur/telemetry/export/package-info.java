@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.telemetry.export;
+
+import org.jspecify.annotations.NullMarked;

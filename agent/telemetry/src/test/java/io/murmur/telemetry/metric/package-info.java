@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.telemetry.metric;
+
+import org.jspecify.annotations.NullMarked;

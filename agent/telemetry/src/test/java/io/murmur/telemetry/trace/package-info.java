@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.telemetry.trace;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * How the voters of a swarm agree on one answer that less than a third of the voting weight cannot corrupt.
- *
- * <p>The way in is {@link io.murmur.hierarchical.agreement.Agreement}: one voter's part in agreeing on one block of results.
- */
-@NullMarked
-package io.murmur.hierarchical.agreement;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,274 @@
+package io.murmur.hierarchical.voting;
+
+import io.murmur.hierarchical.TimerKinds;
+import io.murmur.hierarchical.voting.chain.Chain;
+import io.murmur.hierarchical.voting.chain.ChainPosition;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.voting.chain.DroppedQuestions;
+import io.murmur.hierarchical.voting.chain.OpenLists;
+import io.murmur.hierarchical.voting.chain.OpenQuestion;
+import io.murmur.hierarchical.voting.chain.QuestionEntry;
+import io.murmur.hierarchical.voting.chain.QuestionOrigin;
+import io.murmur.hierarchical.voting.chain.Questions;
+import io.murmur.hierarchical.voting.epoch.Succession;
+import io.murmur.hierarchical.voting.proof.AskedQuestion;
+import io.murmur.hierarchical.voting.proof.Question;
+import io.murmur.hierarchical.voting.voter.Voting;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the entries of questions into open questions. A question is <i>deferred</i> while it may have a result from before the
+ * agent's horizon, or while its author's quota is used up. A deferred question is not shown and costs one small record beside its
+ * entry.
+ */
+final class QuestionIntake {
+
+    /** The timer of the periodic check. Those of {@code Notices} and of voters have lower numbers. */
+    static final long TIMER = Timer.token(TimerKinds.DECISIONS, 1L << Integer.SIZE);
+
+    private static final long CHECK_NANOS = 10_000_000_000L;
+
+    /** A question whose entry is gone is dropped at this check: voters that never saw it cannot agree to a result. */
+    private static final int CHECKS_WITHOUT_ENTRY_MAX = 4;
+
+    /** An agent without a vote may ask one question in this time, on average. */
+    private static final long ASK_INTERVAL_NANOS = 1_000_000_000L;
+
+    private static final int ASK_BURST = 250;
+
+    private final AgentContext local;
+    private final Course course;
+    private final Questions questions;
+    private final OpenLists lists;
+    private final DroppedQuestions dropped;
+    private final Map<Bytes, Deferred> deferred = new LinkedHashMap<>();
+
+    private long reviewedVersion = -1;
+    private long publishedCheckpoint = -1;
+    private boolean isStale;
+    private boolean isTicking;
+    /** The time until which this agent has used its rate of questions. */
+    private long askedUntilNanos;
+
+    private record Deferred(Hash id, QuestionOrigin origin, long author, long endMillis) {}
+
+    QuestionIntake(AgentContext local, Course course, Questions questions, OpenLists lists, DroppedQuestions dropped) {
+        this.local = local;
+        this.course = course;
+        this.questions = questions;
+        this.lists = lists;
+        this.dropped = dropped;
+    }
+
+    /** Returns whether this agent may ask one more question. */
+    boolean mayAsk(Chain chain) {
+        boolean isWithinRate = askedUntilNanos - local.nowNanos() <= (ASK_BURST - 1) * ASK_INTERVAL_NANOS;
+        return (isWithinRate || chain.isVoter(local.id())) && questions.mayAsk(local.id(), chain.voterIds());
+    }
+
+    /** Returns whether no block holds a result of an open question, including the blocks that this agent lacks. */
+    boolean isUndecided(OpenQuestion question, Chain chain) {
+        if (!hasNoResultBefore(question, chain.complete(), chain)) {
+            return false;
+        }
+        question.undecidedBefore(chain.height());
+        return true;
+    }
+
+    private boolean hasNoResultBefore(OpenQuestion question, ChainPosition position, Chain chain) {
+        return question.undecidedBefore() >= position.height()
+                || hasNoResultBefore(question.id(), question.origin(), position, chain);
+    }
+
+    private boolean hasNoResultBefore(Hash id, QuestionOrigin origin, ChainPosition position, Chain chain) {
+        return chain.isAfter(origin, position)
+                || lists.confirmed(chain, position).contains(id);
+    }
+
+    // --- entries ---------------------------------------------------------------------------------------------------
+
+    void learntList(Entry entry) {
+        lists.learnt(entry);
+        isStale = true;
+    }
+
+    void learntQuestion(Entry entry, Chain chain) {
+        dropped.remove(Bytes.of(entry.keyBytes()));
+        readQuestion(entry, chain);
+    }
+
+    /** Keeps an entry that clock repair removed from the state, if its question is open. */
+    void dropped(Entry entry) {
+        if (isOpen(Bytes.of(entry.keyBytes()))) {
+            dropped.add(entry);
+        }
+    }
+
+    /** Opens the questions of dropped entries again, after a restart or a rollback. */
+    void reopenDropped(Chain chain) {
+        dropped.entries().forEach(entry -> readQuestion(entry, chain));
+    }
+
+    private boolean isOpen(Bytes key) {
+        return questions.at(key) != null;
+    }
+
+    private void readQuestion(Entry entry, Chain chain) {
+        Bytes key = Bytes.of(entry.keyBytes());
+        QuestionEntry read = QuestionEntry.read(entry, local.tools().hasher());
+        OpenQuestion before = questions.at(key);
+        deferred.remove(key);
+        if (before != null && (read == null || !before.id().equals(read.asked().id()))) {
+            before.orphan(); // its author deleted it, or wrote another question in its place
+            course.changed();
+        }
+        if (read == null) {
+            return;
+        }
+        AskedQuestion asked = read.asked();
+        OpenQuestion known = questions.get(asked.id());
+        if (known != null) {
+            if (read.isCancelled() && !known.isCancelled()) {
+                known.cancel();
+                course.changed();
+            }
+        } else if (chain.isClosed(asked.id())) {
+            course.closedEarlier(asked);
+        } else if (hasNoResultBefore(asked.id(), read.origin(), chain.horizon(), chain)
+                && questions.hasRoom(asked.author(), chain.voterIds())) {
+            open(read);
+        } else {
+            defer(asked, read.origin());
+        }
+    }
+
+    private void open(QuestionEntry read) {
+        AskedQuestion asked = read.asked();
+        OpenQuestion open = new OpenQuestion(asked, read.origin());
+        if (read.isCancelled()) {
+            open.cancel();
+        }
+        questions.add(open);
+        if (asked.author() == local.id()) {
+            long nowNanos = local.nowNanos();
+            askedUntilNanos = Math.clamp(askedUntilNanos, nowNanos, nowNanos + (ASK_BURST - 1) * ASK_INTERVAL_NANOS)
+                    + ASK_INTERVAL_NANOS;
+        }
+        Voting voting = course.voting();
+        if (voting != null) {
+            voting.asked(open);
+        }
+        local.observe(new DecisionEvent.Asked(asked.id(), asked.author()));
+        course.changed();
+    }
+
+    private void defer(AskedQuestion asked, QuestionOrigin origin) {
+        long endMillis = Question.limitEnd(asked.question().endMillis(), origin.millis());
+        deferred.put(asked.key(), new Deferred(asked.id(), origin, asked.author(), endMillis));
+    }
+
+    private @Nullable Entry entry(Bytes key) {
+        return local.state().get(Scope.SWARM, key.toArray(), local.tools().hasher());
+    }
+
+    // --- after blocks, and from time to time -----------------------------------------------------------------------
+
+    /** Judges all questions again if the chain or the lists have changed. Returns whether it did. */
+    boolean review(Chain chain) {
+        if (!isStale && reviewedVersion == chain.version()) {
+            return false;
+        }
+        isStale = false;
+        reviewedVersion = chain.version();
+        lists.expire(chain);
+        for (OpenQuestion question : questions.held()) {
+            if (!isUndecided(question, chain) && !hasNoResultBefore(question, chain.horizon(), chain)) {
+                questions.remove(question);
+                defer(question.asked(), question.origin());
+            }
+        }
+        reviewDeferred(chain);
+        dropped.retain(this::isOpen);
+        if (publishedCheckpoint != lists.checkpoint(chain)) {
+            publish(chain);
+        }
+        course.changed();
+        return true;
+    }
+
+    private void reviewDeferred(Chain chain) {
+        if (deferred.isEmpty()) {
+            return;
+        }
+        Set<Hash> confirmed = lists.confirmed(chain, chain.horizon());
+        for (Map.Entry<Bytes, Deferred> each : new LinkedHashMap<>(deferred).entrySet()) {
+            Deferred question = each.getValue();
+            boolean isOpen = chain.isAfter(question.origin, chain.horizon()) || confirmed.contains(question.id);
+            if (chain.isClosed(question.id) || (isOpen && questions.hasRoom(question.author, chain.voterIds()))) {
+                deferred.remove(each.getKey());
+                Entry entry = entry(each.getKey());
+                if (entry != null) {
+                    learntQuestion(entry, chain);
+                }
+            } else if (!isOpen
+                    && question.author == local.id()
+                    && question.endMillis < local.nowMillis() - Succession.DAY_MILLIS) {
+                local.write(each.getKey(), null); // its result is before the horizon, and only its author can delete it
+            }
+        }
+    }
+
+    private void publish(Chain chain) {
+        if (chain.complete().equals(chain.horizon())) { // else it is tried again when the missing blocks arrive
+            publishedCheckpoint = lists.checkpoint(chain);
+        }
+        lists.publish(chain, questions.held().stream().filter(question -> isUndecided(question, chain)));
+    }
+
+    /** Sets the timer as long as a question is open. */
+    void settle() {
+        if (!isTicking && !questions.isEmpty()) {
+            isTicking = true;
+            local.schedule(CHECK_NANOS, TIMER);
+        }
+    }
+
+    /** Drops questions whose entries have been gone for a while, and brings this voter's list up to date. */
+    void fire(Chain chain) {
+        isTicking = false;
+        for (OpenQuestion question : questions.held()) {
+            if (question.countLateCheck(isLate(question, chain))) {
+                course.changed();
+            }
+            Entry entry = entry(question.asked().key());
+            if (question.countCheck(question.isOrphan() || entry == null) >= CHECKS_WITHOUT_ENTRY_MAX) {
+                questions.remove(question);
+                isStale = true;
+                if (entry != null) {
+                    learntQuestion(entry, chain); // its author may have written it again
+                }
+            }
+        }
+        publish(chain);
+    }
+
+    /**
+     * Returns whether voters that lack old blocks have no proof that a question is still open. Before it is due, missing lists are
+     * not enough: voters of release a3b3cb8 publish none.
+     */
+    private boolean isLate(OpenQuestion question, Chain chain) {
+        boolean isDue = question.isCancelled() || question.endMillis() <= local.nowMillis();
+        return !chain.isAfter(question.origin(), chain.position(chain.recent()))
+                && !lists.isConfirmedForAll(chain, question.id())
+                && (isDue || lists.isOmitted(chain, question.id()));
+    }
+}

@@ -1,0 +1,69 @@
+package io.murmur.hierarchical.voting.chain;
+
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The part of a store that belongs to one authority. Under a new authority an agent starts without voters or results. It deletes
+ * nothing, so an agent that was given the wrong key by mistake finds its votes again.
+ *
+ * <p>The records of an agent's first authority have no prefix, as in release a3b3cb8.
+ */
+public final class AuthorityStore implements DecisionStore {
+
+    private static final String OF_AUTHORITY = "authority/";
+
+    private final DecisionStore store;
+    private String prefix = "";
+
+    public AuthorityStore(DecisionStore store) {
+        this.store = store;
+    }
+
+    /** Selects the records of an authority, and returns them. */
+    public Map<String, Bytes> open(Bytes authority, SignatureCheck signatures, Hasher hasher) {
+        Map<String, Bytes> all = store.kept();
+        String own = OF_AUTHORITY + HexFormat.of().formatHex(authority.toArray()) + "/";
+        Founding first = Epochs.first(all, hasher);
+        prefix = first == null || first.isBy(authority, signatures, hasher) ? "" : own;
+        return select(all);
+    }
+
+    @Override
+    public Map<String, Bytes> kept() {
+        return select(store.kept());
+    }
+
+    private Map<String, Bytes> select(Map<String, Bytes> all) {
+        Map<String, Bytes> selected = new TreeMap<>();
+        all.forEach((name, bytes) -> {
+            if (prefix.isEmpty() ? !name.startsWith(OF_AUTHORITY) : name.startsWith(prefix)) {
+                selected.put(name.substring(prefix.length()), bytes);
+            }
+        });
+        return selected;
+    }
+
+    @Override
+    public boolean keep(Map<String, Bytes> changes) {
+        return store.keep(prefixed(changes));
+    }
+
+    @Override
+    public void keepSoon(Map<String, Bytes> changes) {
+        if (!changes.isEmpty()) {
+            store.keepSoon(prefixed(changes));
+        }
+    }
+
+    private Map<String, Bytes> prefixed(Map<String, Bytes> changes) {
+        Map<String, Bytes> named = new TreeMap<>();
+        changes.forEach((name, bytes) -> named.put(prefix + name, bytes));
+        return named;
+    }
+}

@@ -1,0 +1,196 @@
+package io.murmur.hierarchical.voting.chain;
+
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.wire.Bytes;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The voters' lists of old questions that are still open. An agent that missed or forgot blocks cannot tell whether an old
+ * question has a result. It believes voters with more than a third of the weight, since one of them is honest.
+ *
+ * <p>Voters publish their lists at checkpoints, two fifths of the kept blocks apart, and name the questions from before the
+ * previous checkpoint. So every open question is either listed or newer than the oldest certificate in the state.
+ */
+public final class OpenLists {
+
+    /** The most entries of one voter: enough for all open questions. */
+    private static final int PARTS_MAX = 32;
+
+    private final AgentContext local;
+    private final Bytes publicKey;
+    private final Epochs epochs;
+    private final int checkpointBlocks;
+    private final Map<Bytes, Published> lists = new LinkedHashMap<>();
+
+    // the last tally, since lists change far less often than they are consulted
+    private List<Published> tallied = List.of();
+    private Set<Hash> confirmed = new HashSet<>();
+    private final Set<Hash> confirmedForAll = new HashSet<>();
+
+    /** @param writer the voter's public key */
+    private record Published(OpenList list, Epoch epoch, Bytes writer) {}
+
+    public OpenLists(AgentContext local, DecisionSettings settings, Bytes publicKey, Epochs epochs) {
+        this.local = local;
+        this.publicKey = publicKey;
+        this.epochs = epochs;
+        this.checkpointBlocks = 2 * settings.blocksKept() / 5;
+    }
+
+    /** Takes an entry whose name is that of a list. */
+    public void learnt(Entry entry) {
+        Bytes key = Bytes.of(entry.keyBytes());
+        OpenList list = OpenList.read(Bytes.of(entry.value()));
+        Founding of = list == null ? null : epochs.of(list.epoch());
+        lists.remove(key);
+        if (list == null || of == null || list.voter() >= of.epoch().voters().size()) {
+            return;
+        }
+        Bytes writer = of.epoch().voters().get(list.voter()).key();
+        Hash identity = VoterDirectory.identity(writer, local.tools().hasher());
+        if (IntStream.range(0, PARTS_MAX).anyMatch(part -> key(identity, part).equals(key))) {
+            lists.put(key, new Published(list, of.epoch(), writer));
+        }
+    }
+
+    private static Bytes key(Hash identity, int part) {
+        return Bytes.of(DecisionNames.key(identity, DecisionNames.OPEN + part));
+    }
+
+    /** Returns the questions that are known to have no result before a position. */
+    public Set<Hash> confirmed(Chain chain, ChainPosition position) {
+        List<Published> usable = usable(chain, position.height() - 1).toList();
+        if (!usable.equals(tallied)) {
+            tallied = usable;
+            confirmedForAll.clear();
+            usable.stream().map(Published::epoch).distinct().forEach(this::tally);
+            confirmed = new HashSet<>(confirmedForAll);
+            usable.stream().filter(this::isOwn).forEach(own -> confirmed.addAll(own.list.questions()));
+        }
+        return confirmed;
+    }
+
+    /** Returns whether the lists convince every agent that a question is open, and not only the voter that wrote one of them. */
+    public boolean isConfirmedForAll(Chain chain, Hash question) {
+        return confirmed(chain, chain.position(chain.recent())).contains(question)
+                && confirmedForAll.contains(question);
+    }
+
+    /** Returns whether voters with more than a third of the weight have lists, and none of their lists names a question. */
+    public boolean isOmitted(Chain chain, Hash question) {
+        BitSet omitting = new BitSet();
+        BitSet listing = new BitSet();
+        usable(chain, chain.recent()).forEach(each -> {
+            int voter = chain.epoch().voter(each.writer);
+            if (voter >= 0) {
+                (each.list.questions().contains(question) ? listing : omitting).set(voter);
+            }
+        });
+        omitting.andNot(listing);
+        VoterSet voters = chain.voters();
+        return voters.hasHonest(omitting.stream().mapToLong(voters::weight).sum());
+    }
+
+    /** Returns the lists about blocks of this chain, from a height on. */
+    private Stream<Published> usable(Chain chain, long from) {
+        return lists.values().stream().filter(each -> {
+            Block block = chain.block(each.list.height());
+            return block != null
+                    && block.height() >= from
+                    && block.epoch() == each.list.epoch()
+                    && block.hash().equals(each.list.block());
+        });
+    }
+
+    private boolean isOwn(Published published) {
+        return published.writer.equals(publicKey);
+    }
+
+    private void tally(Epoch epoch) {
+        Map<Hash, BitSet> listedBy = new HashMap<>();
+        for (Published each : tallied) {
+            int voter = epoch.voter(each.writer);
+            if (voter >= 0) {
+                each.list
+                        .questions()
+                        .forEach(id ->
+                                listedBy.computeIfAbsent(id, _ -> new BitSet()).set(voter));
+            }
+        }
+        VoterSet voters = epoch.voterSet();
+        listedBy.forEach((id, by) -> {
+            if (voters.hasHonest(by.stream().mapToLong(voters::weight).sum())) {
+                confirmedForAll.add(id);
+            }
+        });
+    }
+
+    /** Returns the height of the last checkpoint. */
+    public long checkpoint(Chain chain) {
+        return chain.height() - chain.height() % checkpointBlocks;
+    }
+
+    /**
+     * Publishes this voter's list, unless it has listed all old questions since the last checkpoint.
+     *
+     * @param undecided the questions that this agent knows to have no result
+     */
+    public void publish(Chain chain, Stream<OpenQuestion> undecided) {
+        Block last = chain.block(chain.height() - 1);
+        Founding of = last == null ? null : epochs.of(last.epoch());
+        int self = of == null ? -1 : of.epoch().voter(publicKey);
+        long checkpoint = checkpoint(chain);
+        if (last == null || self < 0 || checkpoint <= checkpointBlocks) {
+            return;
+        }
+        ChainPosition previous = chain.position(checkpoint - checkpointBlocks);
+        List<Hash> old = undecided
+                .filter(question -> !chain.isAfter(question.origin(), previous))
+                .map(OpenQuestion::id)
+                .limit((long) PARTS_MAX * OpenList.QUESTIONS_MAX)
+                .toList();
+        Set<Hash> listed = usable(chain, checkpoint - 1)
+                .filter(this::isOwn)
+                .flatMap(own -> own.list.questions().stream())
+                .collect(Collectors.toSet());
+        if (!listed.containsAll(old)) {
+            write(last, self, old);
+        }
+    }
+
+    private void write(Block last, int self, List<Hash> questions) {
+        Hash identity = VoterDirectory.identity(publicKey, local.tools().hasher());
+        for (int from = 0; from < questions.size(); from += OpenList.QUESTIONS_MAX) {
+            List<Hash> part = questions.subList(from, Math.min(questions.size(), from + OpenList.QUESTIONS_MAX));
+            OpenList list = new OpenList(last.epoch(), self, last.height(), last.hash(), part);
+            local.write(key(identity, from / OpenList.QUESTIONS_MAX), list.encode());
+        }
+    }
+
+    /** Drops the lists about blocks that are no longer recent, and deletes this agent's own from the state. */
+    public void expire(Chain chain) {
+        Predicate<Published> isExpired = each -> each.list.height() < chain.recent();
+        lists.forEach((key, each) -> {
+            if (isExpired.test(each) && isOwn(each)) {
+                local.write(key, null);
+            }
+        });
+        lists.values().removeIf(isExpired);
+    }
+}

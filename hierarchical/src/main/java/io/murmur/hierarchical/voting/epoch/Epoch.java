@@ -1,0 +1,220 @@
+package io.murmur.hierarchical.voting.epoch;
+
+import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.wire.RecordReader;
+import io.murmur.hierarchical.wire.RecordWriter;
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A time in which the voters, their weights and the quorum stay the same.
+ *
+ * @param number how often the authority has named the voters before, times {@link #CHANGES_MAX}, plus how often their weights
+ *     have changed since
+ * @param millis since when it may hold, in milliseconds since 1970
+ * @param previous the hash of the epoch before; of one with other voters, that of the last epoch that the authority named;
+ *     {@link Hash#ZERO} for the first
+ * @param seed says which voter proposes when
+ * @param rule how weights follow from the standing of voters
+ * @param level how much of the weight decides
+ * @param voters by ascending public key; a voter's number is its place here
+ * @param hash of all of these
+ */
+public record Epoch(
+        int number,
+        long millis,
+        Hash previous,
+        Hash seed,
+        WeightRule rule,
+        QuorumLevel level,
+        List<EpochVoter> voters,
+        Hash hash) {
+    /** The fewest voters that bear the failure of one. */
+    public static final int VOTERS_TO_BEAR_ONE = 4;
+
+    /**
+     * The most voters of agents. With more, a proposal of seven results does not fit a datagram, nor a certificate an entry. A
+     * simulation without datagrams may have {@link VoterSet#MAX}.
+     */
+    public static final int VOTERS_MAX = 160;
+
+    /** So often may weights change until the authority names the voters again. */
+    public static final int CHANGES_MAX = 1 << 16;
+
+    private static final int FORMAT = 1;
+
+    /**
+     * Makes an epoch of voters that the authority names.
+     *
+     * @param before the last one that the authority named; null for the first
+     * @throws IllegalArgumentException if nobody has a vote, or if there are too many voters
+     */
+    public static Epoch named(
+            @Nullable Epoch before, long millis, Hash seed, WeightRule rule, List<Nominee> nominees, Hasher hasher) {
+        List<Nominee> sorted = nominees.stream()
+                .sorted((one, other) -> compare(one.key(), other.key()))
+                .toList();
+        List<String> principals = sorted.stream().map(Nominee::principal).toList();
+        int number = before == null ? 0 : (before.naming() + 1) * CHANGES_MAX;
+        List<Standing> standings = sorted.stream()
+                .map(each -> Standing.named(principals.indexOf(each.principal()), each.votes(), number))
+                .toList();
+        Hash previous = before == null ? Hash.ZERO : before.hash;
+        return of(
+                number,
+                millis,
+                previous,
+                seed,
+                rule,
+                QuorumLevel.TWO_THIRDS,
+                sorted.stream().map(Nominee::key).toList(),
+                standings,
+                hasher);
+    }
+
+    /** Makes the epoch that follows this one with the same voters in another standing. */
+    Epoch changed(long since, QuorumLevel next, List<Standing> standings, Hasher hasher) {
+        byte[] drawn = new RecordWriter().hash(seed).u32(number + 1).toArray();
+        return of(
+                number + 1,
+                since,
+                hash,
+                hasher.hash(Domain.EPOCH, drawn, 0, drawn.length),
+                rule,
+                next,
+                voters.stream().map(EpochVoter::key).toList(),
+                standings,
+                hasher);
+    }
+
+    private static Epoch of(
+            int number,
+            long millis,
+            Hash previous,
+            Hash seed,
+            WeightRule rule,
+            QuorumLevel level,
+            List<Bytes> keys,
+            List<Standing> standings,
+            Hasher hasher) {
+        int[] weights = rule.weights(standings);
+        List<EpochVoter> voters = IntStream.range(0, keys.size())
+                .mapToObj(voter -> new EpochVoter(keys.get(voter), weights[voter], standings.get(voter)))
+                .toList();
+        Epoch unhashed = new Epoch(number, millis, previous, seed, rule, level, voters, Hash.ZERO);
+        VoterSet _ = unhashed.voterSet();
+        byte[] bytes = unhashed.encode().toArray();
+        Hash found = hasher.hash(Domain.EPOCH, bytes, 0, bytes.length);
+        return new Epoch(number, millis, previous, seed, rule, level, voters, found);
+    }
+
+    private static int compare(Bytes one, Bytes other) {
+        return Arrays.compareUnsigned(one.toArray(), other.toArray());
+    }
+
+    /** Returns whether the authority names its voters in the place of those that it named before. */
+    public boolean replaces(Epoch named) {
+        return number == (named.naming() + 1) * CHANGES_MAX && previous.equals(named.hash);
+    }
+
+    /** Returns whether this is another one with the same voters, in which only their weights differ. */
+    public boolean changes(Epoch before) {
+        return number == before.number + 1 && changes() > 0 && previous.equals(before.hash);
+    }
+
+    /** Returns how often the authority has named other voters before these. */
+    public int naming() {
+        return number / CHANGES_MAX;
+    }
+
+    /** Returns how often weights have changed since the authority named the voters. */
+    public int changes() {
+        return number % CHANGES_MAX;
+    }
+
+    /** Returns the weights and the quorum. */
+    public VoterSet voterSet() {
+        int[] weights = voters.stream().mapToInt(EpochVoter::weight).toArray();
+        return new VoterSet(
+                weights, level.quorum(Arrays.stream(weights).asLongStream().sum()));
+    }
+
+    /** Returns how many voters have a vote. */
+    public int votes() {
+        return (int) voters.stream().filter(voter -> voter.weight() > 0).count();
+    }
+
+    /** Returns how many voters may fail, whichever they are, while the others still decide. */
+    public int failuresBorne() {
+        VoterSet all = voterSet();
+        long spare = all.total() - all.quorum();
+        int borne = 0;
+        for (int weight : heaviestFirst()) {
+            spare -= weight;
+            if (spare < 0 || weight == 0) {
+                break;
+            }
+            borne++;
+        }
+        return borne;
+    }
+
+    private List<Integer> heaviestFirst() {
+        return voters.stream()
+                .map(EpochVoter::weight)
+                .sorted(Comparator.reverseOrder())
+                .toList();
+    }
+
+    /** Returns the number of the voter with this public key, or -1. */
+    public int voter(Bytes key) {
+        return IntStream.range(0, voters.size())
+                .filter(voter -> voters.get(voter).key().equals(key))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /** Returns the only encoding of this epoch. Weights and quorum follow from it. */
+    public Bytes encode() {
+        RecordWriter to = new RecordWriter();
+        to.u8(FORMAT).u32(number).u64(millis).hash(previous).hash(seed);
+        to.u8(rule.number()).u8(level.number()).u16(voters.size());
+        for (EpochVoter voter : voters) {
+            to.bytes(voter.key());
+            voter.standing().write(to);
+        }
+        return to.toBytes();
+    }
+
+    /** Reads an epoch; null if the bytes are none, or not in its only encoding. */
+    public static @Nullable Epoch read(Bytes bytes, Hasher hasher) {
+        RecordReader from = new RecordReader(bytes);
+        from.check(from.u8() == FORMAT);
+        int number = from.u32();
+        long millis = from.u64();
+        Hash previous = from.hash();
+        Hash seed = from.hash();
+        WeightRule rule = from.known(WeightRule.of(from.u8()), WeightRule.STAKE);
+        QuorumLevel level = from.known(QuorumLevel.of(from.u8()), QuorumLevel.TWO_THIRDS);
+        int size = from.u16();
+        from.check(number >= 0 && millis >= 0 && size > 0 && size <= VoterSet.MAX);
+        List<Bytes> keys = new ArrayList<>();
+        List<Standing> standings = from.list(size, each -> {
+            keys.add(each.bytes(EpochVoter.KEY_BYTES));
+            return Standing.read(each);
+        });
+        boolean sorted = IntStream.range(1, keys.size()).allMatch(i -> compare(keys.get(i - 1), keys.get(i)) < 0);
+        boolean hasVotes = Arrays.stream(rule.weights(standings)).anyMatch(weight -> weight > 0);
+        return from.isWhole() && sorted && hasVotes
+                ? of(number, millis, previous, seed, rule, level, keys, standings, hasher)
+                : null;
+    }
+}

@@ -1,0 +1,69 @@
+package io.murmur.hierarchical.voting.epoch;
+
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.VoterSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How often each voter was heard, by what the proposers of blocks say. One proposer may lie. So of what they say of a voter the
+ * median counts, by their weight.
+ */
+final class Presence {
+    private final VoterSet voters;
+    private final Map<Integer, List<Block>> reports = new TreeMap<>();
+
+    private Presence(VoterSet voters) {
+        this.voters = voters;
+    }
+
+    /** What one proposer says of one voter, in thousandths. */
+    private record Opinion(int share, int weight) {}
+
+    /**
+     * Returns how often each voter was heard, in thousandths.
+     *
+     * @param blocks of one epoch
+     * @return null if the proposers that say something are no quorum
+     */
+    static int @Nullable [] of(VoterSet voters, List<Block> blocks) {
+        Presence presence = new Presence(voters);
+        blocks.stream()
+                .filter(block -> !block.report().heard().isEmpty())
+                .forEach(block -> presence.reports
+                        .computeIfAbsent(block.report().proposer(), _ -> new ArrayList<>())
+                        .add(block));
+        long weight =
+                presence.reports.keySet().stream().mapToLong(voters::weight).sum();
+        return voters.decides(weight)
+                ? IntStream.range(0, voters.size()).map(presence::median).toArray()
+                : null;
+    }
+
+    private int median(int voter) {
+        List<Opinion> opinions = new ArrayList<>();
+        reports.forEach((proposer, blocks) -> opinions.add(new Opinion(share(voter, blocks), voters.weight(proposer))));
+        opinions.sort(Comparator.comparingInt(Opinion::share));
+        long all = opinions.stream().mapToLong(Opinion::weight).sum();
+        long sum = 0;
+        for (Opinion opinion : opinions) {
+            sum += opinion.weight();
+            if (2 * sum > all) {
+                return opinion.share();
+            }
+        }
+        return 0;
+    }
+
+    private static int share(int voter, List<Block> blocks) {
+        long heard = blocks.stream()
+                .filter(block -> block.report().heard().get(voter))
+                .count();
+        return (int) (heard * Standing.WHOLE / blocks.size());
+    }
+}

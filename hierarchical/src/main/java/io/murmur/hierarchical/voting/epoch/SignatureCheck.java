@@ -1,0 +1,11 @@
+package io.murmur.hierarchical.voting.epoch;
+
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.wire.Bytes;
+
+/** Checks signatures. A host lends it to this kernel. */
+@FunctionalInterface
+public interface SignatureCheck {
+    /** Returns whether the owner of a public key signed this. */
+    boolean isBy(Bytes publicKey, Hash subject, Bytes signature);
+}

@@ -1,0 +1,24 @@
+package io.murmur.hierarchical.voting.proof;
+
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.wire.RecordWriter;
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+
+/**
+ * One voter's answer to one question.
+ *
+ * @param epoch the number of the epoch in which the voter has this number
+ * @param choice from 1 on
+ * @param signature the voter's, of {@link #subject}
+ */
+public record Ballot(int epoch, int voter, Hash question, int choice, Bytes signature) {
+    /** Returns what the voter signs. */
+    public static Hash subject(Epoch epoch, Hash question, int choice, Hasher hasher) {
+        byte[] bytes =
+                new RecordWriter().hash(epoch.hash()).hash(question).u8(choice).toArray();
+        return hasher.hash(Domain.VOTE, bytes, 0, bytes.length);
+    }
+}

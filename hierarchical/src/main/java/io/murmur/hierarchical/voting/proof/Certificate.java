@@ -1,0 +1,70 @@
+package io.murmur.hierarchical.voting.proof;
+
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.BlockChoice;
+import io.murmur.hierarchical.voting.agreement.Decision;
+import io.murmur.hierarchical.voting.agreement.Phase;
+import io.murmur.hierarchical.voting.agreement.Vote;
+import io.murmur.hierarchical.voting.agreement.VoterSet;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.wire.RecordReader;
+import io.murmur.hierarchical.wire.RecordWriter;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A decided block with the signatures of a quorum.
+ *
+ * @param round the round of the precommits
+ * @param precommits for the block, by ascending voter
+ */
+public record Certificate(Block block, int round, List<Vote> precommits) {
+    private static final int FORMAT = 1;
+    private static final int SIGNATURE_BYTES = 64;
+    private static final int BLOCK_BYTES_MAX = 0x4000;
+
+    /** Returns the certificate of a decision. */
+    public static Certificate of(Decision decision) {
+        List<Vote> precommits = decision.precommits();
+        return new Certificate(decision.block(), precommits.getFirst().round(), precommits);
+    }
+
+    /** Returns whether voters of an epoch that make a quorum signed the block. */
+    public boolean isOf(Epoch epoch, SignatureCheck signatures, Hasher hasher) {
+        return new CertificateCheck(signatures, hasher).refusal(this, epoch) == null;
+    }
+
+    /** Returns the only encoding. */
+    public Bytes encode() {
+        RecordWriter to = new RecordWriter().u8(FORMAT).sized(Bytes.of(block.encode()));
+        to.u16(round).u16(precommits.size());
+        precommits.forEach(vote -> to.u16(vote.voter()).bytes(vote.signature()));
+        return to.toBytes();
+    }
+
+    /** Reads a certificate; null if the bytes are none. Its signatures may still be forged. */
+    public static @Nullable Certificate read(Bytes bytes, Hasher hasher) {
+        RecordReader from = new RecordReader(bytes);
+        from.check(from.u8() == FORMAT);
+        Bytes encoded = from.sized(BLOCK_BYTES_MAX);
+        int round = from.u16();
+        int size = from.u16();
+        from.check(size > 0 && size <= VoterSet.MAX);
+        Block block = Block.read(encoded, hasher);
+        if (block == null) {
+            return null;
+        }
+        BlockChoice choice = new BlockChoice(block.hash(), -1);
+        List<Vote> precommits = from.list(
+                size,
+                each -> new Vote(
+                        block.height(), round, each.u16(), Phase.PRECOMMIT, choice, each.bytes(SIGNATURE_BYTES)));
+        boolean sorted = IntStream.range(1, precommits.size())
+                .allMatch(i -> precommits.get(i - 1).voter() < precommits.get(i).voter());
+        return from.isWhole() && sorted ? new Certificate(block, round, precommits) : null;
+    }
+}

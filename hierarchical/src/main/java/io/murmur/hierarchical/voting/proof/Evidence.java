@@ -1,0 +1,124 @@
+package io.murmur.hierarchical.voting.proof;
+
+import io.murmur.hierarchical.voting.agreement.Proposal;
+import io.murmur.hierarchical.voting.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Vote;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
+import io.murmur.hierarchical.wire.RecordReader;
+import io.murmur.hierarchical.wire.RecordWriter;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Two messages that one voter signed, although an honest one signs only one of the kind. Its disk remembers what it signed, also
+ * through a crash. So either it lies, or its key was copied. Anybody can check this again.
+ *
+ * @param lie what the two messages are
+ * @param epoch the number of the epoch in which the voter has this number
+ * @param one the message whose bytes come first
+ */
+public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
+    private static final int FORMAT = 1;
+    private static final int MESSAGE_BYTES_MAX = 2_048;
+
+    /** What a voter signed twice. */
+    public enum Lie {
+        /** Two answers to one question. */
+        ANSWERS,
+        /** Two blocks, proposed in one round. */
+        PROPOSALS,
+        /** Two votes for different blocks in one round. */
+        VOTES
+    }
+
+    /** Returns the evidence of two messages; null if an honest voter may have signed both. */
+    public static @Nullable Evidence of(Content one, Content other) {
+        Lie lie = lie(one, other);
+        Bytes first = DecisionCodec.write(one);
+        Bytes second = DecisionCodec.write(other);
+        boolean isFirst = Arrays.compareUnsigned(first.toArray(), second.toArray()) < 0;
+        return lie == null
+                ? null
+                : new Evidence(lie, one.epoch(), voter(one), isFirst ? first : second, isFirst ? second : first);
+    }
+
+    private static int voter(Content content) {
+        return switch (content) {
+            case Content.OfBallot(var ballot) -> ballot.voter();
+            case Content.OfAgreement(var _, var signed) -> signed.voter();
+            default -> -1;
+        };
+    }
+
+    private static @Nullable Lie lie(Content one, Content other) {
+        if (one.epoch() != other.epoch() || voter(one) != voter(other)) {
+            return null;
+        }
+        if (one instanceof Content.OfBallot(var first) && other instanceof Content.OfBallot(var second)) {
+            boolean isTwice = first.question().equals(second.question()) && first.choice() != second.choice();
+            return isTwice ? Lie.ANSWERS : null;
+        }
+        return one instanceof Content.OfAgreement(var _, var first)
+                        && other instanceof Content.OfAgreement(var _, var second)
+                        && first.height() == second.height()
+                        && first.round() == second.round()
+                ? lie(first, second)
+                : null;
+    }
+
+    private static @Nullable Lie lie(Signed one, Signed other) {
+        if (one instanceof Proposal first && other instanceof Proposal second) {
+            return first.choice().equals(second.choice()) ? null : Lie.PROPOSALS;
+        }
+        return one instanceof Vote first
+                        && other instanceof Vote second
+                        && first.phase() == second.phase()
+                        && !first.choice().equals(second.choice())
+                ? Lie.VOTES
+                : null;
+    }
+
+    /** Returns whether the voter of this epoch signed both messages. */
+    public boolean proves(Epoch of, SignatureCheck signatures, Hasher hasher) {
+        return of.number() == epoch
+                && voter < of.voters().size()
+                && isSigned(one, of, signatures, hasher)
+                && isSigned(other, of, signatures, hasher);
+    }
+
+    private boolean isSigned(Bytes message, Epoch of, SignatureCheck signatures, Hasher hasher) {
+        Content content = DecisionCodec.read(message, hasher);
+        Bytes key = of.voters().get(voter).key();
+        return switch (content) {
+            case Content.OfBallot(var ballot) -> {
+                Hash subject = Ballot.subject(of, ballot.question(), ballot.choice(), hasher);
+                yield signatures.isBy(key, subject, ballot.signature());
+            }
+            case Content.OfAgreement(var _, var signed) ->
+                signatures.isBy(key, signed.subject(of.hash(), hasher), signed.signature());
+            case null, default -> false;
+        };
+    }
+
+    /** Returns the only encoding. */
+    public Bytes encode() {
+        return new RecordWriter().u8(FORMAT).sized(one).sized(other).toBytes();
+    }
+
+    /** Reads evidence; null if the bytes are none. Its signatures may still be forged. */
+    public static @Nullable Evidence read(Bytes bytes, Hasher hasher) {
+        RecordReader from = new RecordReader(bytes);
+        from.check(from.u8() == FORMAT);
+        Bytes first = from.sized(MESSAGE_BYTES_MAX);
+        Bytes second = from.sized(MESSAGE_BYTES_MAX);
+        Content one = from.isWhole() ? DecisionCodec.read(first, hasher) : null;
+        Content other = one == null ? null : DecisionCodec.read(second, hasher);
+        Evidence evidence = one == null || other == null ? null : of(one, other);
+        return evidence != null && evidence.one.equals(first) ? evidence : null;
+    }
+}

@@ -1,0 +1,55 @@
+package io.murmur.hierarchical.voting.proof;
+
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.Refusal;
+import io.murmur.hierarchical.wire.RecordReader;
+import io.murmur.hierarchical.wire.RecordWriter;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evidence with all that a stranger needs to check it, beside the public key of the swarm's authority.
+ *
+ * @param trail leads to the epoch in which the voter lied
+ */
+public record ProvenLie(EpochTrail trail, Evidence evidence) {
+    private static final int FORMAT = 1;
+    private static final int EVIDENCE_BYTES_MAX = 0xFFFF;
+
+    /** Returns the public key of the voter that lied. */
+    public Bytes key() {
+        return trail.end().voters().get(evidence.voter()).key();
+    }
+
+    /** Returns why this proves nothing to somebody who trusts an authority; null if the voter lied. */
+    public @Nullable Refusal refusal(Bytes authority, SignatureCheck signatures, Hasher hasher) {
+        Refusal refusal = new CertificateCheck(signatures, hasher).refusal(trail, authority);
+        if (refusal != null) {
+            return refusal;
+        }
+        return evidence.proves(trail.end(), signatures, hasher) ? null : Refusal.FORGED_SIGNATURE;
+    }
+
+    /** Returns the only encoding. */
+    public Bytes encode() {
+        RecordWriter to = new RecordWriter().u8(FORMAT);
+        trail.write(to);
+        return to.sized(evidence.encode()).toBytes();
+    }
+
+    /** Reads a proof; null if the bytes are none. {@link #refusal} says whether it is true. */
+    public static @Nullable ProvenLie read(Bytes bytes, Hasher hasher) {
+        RecordReader from = new RecordReader(bytes);
+        from.check(from.u8() == FORMAT);
+        EpochTrail trail = EpochTrail.read(from, hasher);
+        Bytes encoded = from.sized(EVIDENCE_BYTES_MAX);
+        Evidence evidence = from.isWhole() ? Evidence.read(encoded, hasher) : null;
+        return trail == null
+                        || evidence == null
+                        || evidence.epoch() != trail.end().number()
+                        || evidence.voter() >= trail.end().voters().size()
+                ? null
+                : new ProvenLie(trail, evidence);
+    }
+}

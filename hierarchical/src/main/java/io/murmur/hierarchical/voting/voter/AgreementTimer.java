@@ -1,0 +1,39 @@
+package io.murmur.hierarchical.voting.voter;
+
+import io.murmur.hierarchical.TimerKinds;
+import io.murmur.hierarchical.voting.agreement.Step;
+import io.murmur.protocol.host.Timer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a timer of an agreement is for. The token of the timer holds all of it, so a timer that was overtaken is recognised.
+ *
+ * @param height the lower bits of the height at which it was set
+ * @param step the step that ends; null if the voter is to try again what it could not save
+ */
+record AgreementTimer(long height, int round, @Nullable Step step) {
+    private static final List<Step> STEPS = List.of(Step.PROPOSE, Step.PREVOTE, Step.PRECOMMIT);
+    private static final int STEP_BITS = 2;
+    private static final int ROUND_BITS = 16;
+    private static final long HEIGHT_MASK = (1L << 36) - 1;
+
+    static AgreementTimer of(long token) {
+        long turn = Timer.turn(token);
+        int step = (int) turn & ((1 << STEP_BITS) - 1);
+        return new AgreementTimer(
+                turn >>> (STEP_BITS + ROUND_BITS),
+                (int) (turn >>> STEP_BITS) & ((1 << ROUND_BITS) - 1),
+                step < STEPS.size() ? STEPS.get(step) : null);
+    }
+
+    long token() {
+        int number = step == null ? STEPS.size() : STEPS.indexOf(step);
+        long turn = ((height & HEIGHT_MASK) << ROUND_BITS | round) << STEP_BITS | number;
+        return Timer.token(TimerKinds.AGREEMENT, turn);
+    }
+
+    boolean isAt(long other) {
+        return height == (other & HEIGHT_MASK);
+    }
+}

@@ -1,0 +1,53 @@
+package io.murmur.hierarchical.voting.voter;
+
+import io.murmur.hierarchical.voting.chain.VoterDirectory;
+import io.murmur.hierarchical.voting.proof.DecisionCodec;
+import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.DatagramWriter;
+import io.murmur.protocol.wire.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What an agent has to tell other voters. It waits for the end of the input, and goes in as few datagrams as it fits. */
+final class Outbox {
+    private final AgentContext local;
+    private final Map<Integer, List<Message>> messages = new TreeMap<>();
+
+    Outbox(AgentContext local) {
+        this.local = local;
+    }
+
+    /** Adds a message to a voter. */
+    void add(int voter, Content content) {
+        messages.computeIfAbsent(voter, _ -> new ArrayList<>())
+                .add(new Message.Extension(DecisionCodec.write(content)));
+    }
+
+    /** Sends all messages. What is lost on the way is asked for again, and so is what there is no room for now. */
+    void flush(VoterDirectory voters) {
+        messages.forEach((voter, each) -> {
+            Address address = voters.address(voter);
+            if (address != null) {
+                send(address, each);
+            }
+        });
+        messages.clear();
+    }
+
+    private void send(Address to, List<Message> each) {
+        DatagramWriter datagram = local.open(to, Scope.SWARM);
+        for (Message message : each) {
+            if (!datagram.write(message)) {
+                local.send(to, datagram);
+                datagram = local.open(to, Scope.SWARM);
+                datagram.write(message);
+            }
+        }
+        local.send(to, datagram);
+    }
+}

@@ -1,0 +1,98 @@
+package io.murmur.hierarchical.voting.voter;
+
+import io.murmur.hierarchical.voting.chain.DecisionStore;
+import io.murmur.hierarchical.voting.proof.Ballot;
+import io.murmur.hierarchical.wire.RecordReader;
+import io.murmur.hierarchical.wire.RecordWriter;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.wire.Bytes;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The ballots that this agent signed, so that it never signs two for one question, whatever happens to it. */
+public final class OwnBallots {
+    private static final String BALLOT = "ballot/";
+    private static final int SIGNATURE_BYTES = 64;
+
+    /** More than can be open. The rest are about questions whose results this agent missed. */
+    private static final int BALLOTS_MAX = 10_000;
+
+    private final DecisionStore store;
+    private final Map<Hash, Answer> answers = new HashMap<>();
+
+    /** A ballot without what the epoch says of this agent. */
+    private record Answer(int epoch, int choice, Bytes signature) {}
+
+    public OwnBallots(DecisionStore store) {
+        this.store = store;
+    }
+
+    /** Takes what was kept before a restart. */
+    public void recall(Map<String, Bytes> kept) {
+        kept.forEach((name, bytes) -> {
+            if (name.startsWith(BALLOT)) {
+                Hash question = Hash.parse(name.substring(BALLOT.length()));
+                RecordReader from = new RecordReader(bytes);
+                answers.put(question, new Answer(from.u32(), from.u8(), from.bytes(SIGNATURE_BYTES)));
+            }
+        });
+    }
+
+    /**
+     * Returns the ballot for a question in an epoch, or null.
+     *
+     * @param self the agent's number among the voters of the epoch
+     */
+    @Nullable
+    Ballot of(Hash question, int epoch, int self) {
+        Answer answer = answers.get(question);
+        return answer != null && answer.epoch == epoch
+                ? new Ballot(epoch, self, question, answer.choice, answer.signature)
+                : null;
+    }
+
+    /** Returns what this agent answered to a question, in whatever epoch; 0 for nothing. */
+    int choice(Hash question) {
+        Answer answer = answers.get(question);
+        return answer == null ? 0 : answer.choice;
+    }
+
+    /** Keeps ballots, all or none. Returns whether they are durable; if not, none of them may be sent. */
+    boolean keep(List<Ballot> ballots) {
+        Map<String, Bytes> changes = new TreeMap<>();
+        for (Ballot ballot : ballots) {
+            Bytes bytes = new RecordWriter()
+                    .u32(ballot.epoch())
+                    .u8(ballot.choice())
+                    .bytes(ballot.signature())
+                    .toBytes();
+            changes.put(BALLOT + ballot.question().hex(), bytes);
+        }
+        if (!store.keep(changes)) {
+            return false;
+        }
+        ballots.forEach(ballot ->
+                answers.put(ballot.question(), new Answer(ballot.epoch(), ballot.choice(), ballot.signature())));
+        return true;
+    }
+
+    /** Forgets the ballot for a closed question. Returns the change on disk. */
+    public Map<String, Bytes> forget(Hash question) {
+        answers.remove(question);
+        return Collections.singletonMap(BALLOT + question.hex(), Bytes.NONE);
+    }
+
+    /** Forgets the ballots for questions that are not open, if there are too many. Returns the changes on disk. */
+    public Map<String, Bytes> trim(Predicate<Hash> isOpen) {
+        Map<String, Bytes> changes = new TreeMap<>();
+        if (answers.size() > BALLOTS_MAX) {
+            answers.keySet().stream().filter(isOpen.negate()).toList().forEach(id -> changes.putAll(forget(id)));
+        }
+        return changes;
+    }
+}

@@ -1,0 +1,38 @@
+package io.murmur.hierarchical.voting.voter;
+
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.EpochVoter;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.wire.Bytes;
+import java.util.List;
+
+/** Checks that what others pass on was signed by the voter that it names. */
+final class VoterSignatures {
+    private final AgentContext local;
+    private final SignatureCheck check;
+    private final List<EpochVoter> voters;
+
+    VoterSignatures(AgentContext local, SignatureCheck check, Epoch epoch) {
+        this.local = local;
+        this.check = check;
+        this.voters = epoch.voters();
+    }
+
+    /**
+     * Returns whether a voter signed this. If not, the host observes it.
+     *
+     * @param sender the agent that brought it
+     */
+    boolean isBy(int voter, Hash subject, Bytes signature, long sender) {
+        DecisionEvent.Reason flaw = voter >= voters.size()
+                ? DecisionEvent.Reason.STRANGER
+                : check.isBy(voters.get(voter).key(), subject, signature) ? null : DecisionEvent.Reason.FORGED;
+        if (flaw != null) {
+            local.observe(new DecisionEvent.Refused(sender, flaw));
+        }
+        return flaw == null;
+    }
+}

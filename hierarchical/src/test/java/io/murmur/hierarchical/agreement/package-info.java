@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.agreement;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.murmur.hierarchical.decision;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,197 @@
+package io.murmur.hierarchical.voting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.BlockChoice;
+import io.murmur.hierarchical.voting.agreement.Phase;
+import io.murmur.hierarchical.voting.agreement.Proposal;
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Vote;
+import io.murmur.hierarchical.voting.agreement.VoterReport;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.Nominee;
+import io.murmur.hierarchical.voting.epoch.WeightRule;
+import io.murmur.hierarchical.voting.proof.Ballot;
+import io.murmur.hierarchical.voting.proof.Certificate;
+import io.murmur.hierarchical.voting.proof.CertificateCheck;
+import io.murmur.hierarchical.voting.proof.DecisionCodec;
+import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
+import io.murmur.hierarchical.voting.proof.DecisionRecord;
+import io.murmur.hierarchical.voting.proof.EpochTrail;
+import io.murmur.hierarchical.voting.proof.Evidence;
+import io.murmur.hierarchical.voting.proof.ProvenLie;
+import io.murmur.hierarchical.voting.proof.Question;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What voters signed, with other bytes in it, is refused. {@code -Dmurmur.changes=1000000} tries more than a build does; a million
+ * take some minutes.
+ */
+class ChangedBytesTest {
+    private static final int CHANGES = Integer.getInteger("murmur.changes", 3_000);
+    private static final int VOTERS = 4;
+    private static final TestKey AUTHORITY = new TestKey(100);
+    private static final Bytes KEY = Bytes.of(new byte[] {1});
+
+    private final Random random = new Random(1);
+    private final Hasher hasher = new Hasher();
+    private final List<TestKey> keys = IntStream.range(0, VOTERS)
+            .mapToObj(TestKey::new)
+            .sorted((one, other) -> Arrays.compareUnsigned(
+                    one.publicKey().toArray(), other.publicKey().toArray()))
+            .toList();
+    private final Epoch epoch = Epoch.named(
+            null,
+            0,
+            Hash.ZERO,
+            WeightRule.BALANCED,
+            keys.stream().map(key -> new Nominee(key.publicKey(), 1, "one")).toList(),
+            hasher);
+    private final EpochTrail trail =
+            new EpochTrail(new Founding(epoch, AUTHORITY.sign(Founding.subject(epoch, hasher))), List.of());
+    private final Question question = new Question("roll out v2", Question.YES_OR_NO, 1_000);
+    private final Hash id = Question.id(KEY.toArray(), question.encode(), hasher);
+    private final QuestionResult result = QuestionResult.of(id, new int[] {1, 1, 1, 2}, epoch.voterSet(), false);
+
+    private Block block(long millis) {
+        return Block.of(0, 0, Hash.ZERO, millis, List.of(result), VoterReport.NONE, Hash.ZERO, hasher);
+    }
+
+    private Content ballot(int voter, int choice) {
+        Bytes signature = keys.get(voter).sign(Ballot.subject(epoch, id, choice, hasher));
+        return new Content.OfBallot(new Ballot(0, voter, id, choice, signature));
+    }
+
+    private Vote vote(int voter, int round, Phase phase, Block block) {
+        Vote vote = new Vote(0, round, voter, phase, new BlockChoice(block.hash(), -1), Bytes.NONE);
+        return vote.signed(keys.get(voter).sign(vote.subject(epoch.hash(), hasher)));
+    }
+
+    private Content proposal(int voter, int round, Block block) {
+        Proposal proposal = new Proposal(0, round, voter, -1, block, Bytes.NONE);
+        return new Content.OfAgreement(
+                0, proposal.signed(keys.get(voter).sign(proposal.subject(epoch.hash(), hasher))));
+    }
+
+    /** All that honest voters say in some rounds: one thing of each kind. */
+    private List<Content> honest() {
+        List<Content> said = new ArrayList<>();
+        for (int voter = 0; voter < VOTERS; voter++) {
+            said.add(ballot(voter, 1 + voter % 3));
+            for (int round = 0; round < 3; round++) {
+                Block block = block(round);
+                said.add(proposal(voter, round, block));
+                said.add(new Content.OfAgreement(0, vote(voter, round, Phase.PREVOTE, block)));
+                said.add(new Content.OfAgreement(0, vote(voter, round, Phase.PRECOMMIT, block)));
+            }
+        }
+        return said;
+    }
+
+    private byte[] changed(byte[] good) {
+        byte[] bad = random.nextInt(8) == 0 ? Arrays.copyOf(good, random.nextInt(good.length + 9)) : good.clone();
+        for (int left = 1 + random.nextInt(3); left > 0 && bad.length > 0; left--) {
+            bad[random.nextInt(bad.length)] ^= (byte) (1 << random.nextInt(8));
+        }
+        return bad;
+    }
+
+    private boolean isGenuine(Content content) {
+        return switch (content) {
+            case Content.OfBallot(var ballot) ->
+                ballot.voter() < VOTERS
+                        && TestKey.isBy(
+                                keys.get(ballot.voter()).publicKey(),
+                                Ballot.subject(epoch, ballot.question(), ballot.choice(), hasher),
+                                ballot.signature());
+            case Content.OfAgreement(var _, Signed signed) ->
+                signed.voter() < VOTERS
+                        && TestKey.isBy(
+                                keys.get(signed.voter()).publicKey(),
+                                signed.subject(epoch.hash(), hasher),
+                                signed.signature());
+            default -> false;
+        };
+    }
+
+    @Test
+    void noChangedMessageIsGenuine() {
+        List<Content> said = honest();
+        said.forEach(content -> assertTrue(isGenuine(content)));
+        for (int change = 0; change < CHANGES; change++) {
+            Content good = said.get(change % said.size());
+            Content bad = DecisionCodec.read(
+                    Bytes.of(changed(DecisionCodec.write(good).toArray())), hasher);
+            // the number of an epoch is not signed: its hash is
+            assertTrue(
+                    bad == null || bad.epoch() != 0 || bad.equals(good) || !isGenuine(bad), () -> good + " as " + bad);
+        }
+    }
+
+    @Test
+    void noChangedCertificateIsAccepted() {
+        List<Vote> precommits = IntStream.range(0, 3)
+                .mapToObj(voter -> vote(voter, 0, Phase.PRECOMMIT, block(5)))
+                .toList();
+        Bytes good =
+                new DecisionRecord(trail, KEY, question.encode(), new Certificate(block(5), 0, precommits)).encode();
+        CertificateCheck check = new CertificateCheck(TestKey::isBy, hasher);
+        assertInstanceOf(CertificateCheck.Finding.Accepted.class, check.check(good, AUTHORITY.publicKey()));
+        for (int change = 0; change < CHANGES; change++) {
+            Bytes bad = Bytes.of(changed(good.toArray()));
+            if (!bad.equals(good)) {
+                assertInstanceOf(CertificateCheck.Finding.Refused.class, check.check(bad, AUTHORITY.publicKey()));
+            }
+        }
+    }
+
+    @Test
+    void noChangedEvidenceAccusesAnybody() {
+        List<Evidence> lies = new ArrayList<>();
+        lies.add(Evidence.of(ballot(1, 1), ballot(1, 2)));
+        lies.add(Evidence.of(proposal(2, 0, block(1)), proposal(2, 0, block(2))));
+        lies.add(Evidence.of(
+                new Content.OfAgreement(0, vote(3, 1, Phase.PREVOTE, block(1))),
+                new Content.OfAgreement(0, vote(3, 1, Phase.PREVOTE, block(2)))));
+        for (Evidence lie : lies) {
+            assertNotNull(lie);
+            Bytes good = new ProvenLie(trail, lie).encode();
+            ProvenLie read = ProvenLie.read(good, hasher);
+            assertNotNull(read);
+            assertNull(read.refusal(AUTHORITY.publicKey(), TestKey::isBy, hasher));
+            assertEquals(lie, read.evidence());
+            for (int change = 0; change < CHANGES / lies.size(); change++) {
+                Bytes bytes = Bytes.of(changed(good.toArray()));
+                ProvenLie bad = bytes.equals(good) ? null : ProvenLie.read(bytes, hasher);
+                assertTrue(bad == null || bad.refusal(AUTHORITY.publicKey(), TestKey::isBy, hasher) != null);
+            }
+        }
+    }
+
+    @Test
+    void nothingThatHonestVotersSayIsEvidence() {
+        List<Content> said = honest();
+        for (Content one : said) {
+            for (Content other : said) {
+                Evidence evidence = Evidence.of(one, other);
+                assertTrue(
+                        evidence == null || !evidence.proves(epoch, TestKey::isBy, hasher), () -> one + ", " + other);
+            }
+        }
+    }
+}

@@ -1,0 +1,242 @@
+package io.murmur.hierarchical.voting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.voting.agreement.QuestionOutcome;
+import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.voting.chain.VoteOutcome;
+import io.murmur.protocol.merkle.Hash;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DecisionsScenarioTest {
+    private static final int ACCEPT = 1;
+    private static final int REJECT = 2;
+
+    @Test
+    void aQuorumOfTheSameAnswerDecidesBeforeTheEnd() {
+        DecidingSwarm swarm = new DecidingSwarm(9, 7, 1);
+        Hash question = swarm.ask(8, "roll out v2", 600);
+        swarm.run(2);
+        for (int voter = 0; voter < 5; voter++) {
+            assertFalse(swarm.knows(0, question));
+            assertEquals(VoteOutcome.CAST, swarm.vote(voter, question, ACCEPT));
+        }
+        assertTrue(swarm.decide(question, 5));
+        assertEquals(QuestionOutcome.DECIDED, swarm.result(8, question).outcome());
+        assertEquals(ACCEPT, swarm.result(8, question).choice());
+    }
+
+    @Test
+    void withoutAQuorumTheEndOfTheQuestionIsItsResult() {
+        DecidingSwarm swarm = new DecidingSwarm(7, 7, 2);
+        Hash question = swarm.ask(0, "roll out v2", 10);
+        swarm.run(2);
+        for (int voter = 0; voter < 4; voter++) {
+            swarm.vote(voter, question, ACCEPT);
+        }
+        swarm.vote(4, question, REJECT);
+        assertFalse(swarm.decide(question, 5));
+        assertTrue(swarm.decide(question, 6));
+        assertEquals(QuestionOutcome.NO_QUORUM, swarm.result(6, question).outcome());
+        assertEquals(REJECT, swarm.result(6, question).answer(swarm.voter(4)));
+    }
+
+    @Test
+    void theAuthorTakesAQuestionBack() {
+        DecidingSwarm swarm = new DecidingSwarm(4, 4, 3);
+        Hash question = swarm.ask(0, "roll out v2", 600);
+        swarm.run(2);
+        swarm.vote(1, question, ACCEPT);
+        swarm.cancel(0, "roll out v2");
+        assertTrue(swarm.decide(question, 5));
+        assertEquals(QuestionOutcome.CANCELLED, swarm.result(3, question).outcome());
+    }
+
+    @Test
+    void anAgentAnswersOnceAndOnlyIfItIsAVoter() {
+        DecidingSwarm swarm = new DecidingSwarm(5, 4, 4);
+        Hash question = swarm.ask(0, "roll out v2", 600);
+        swarm.run(2);
+        assertEquals(VoteOutcome.NOT_A_VOTER, swarm.vote(4, question, ACCEPT));
+        assertEquals(VoteOutcome.NO_SUCH_CHOICE, swarm.vote(0, question, 4));
+        assertEquals(VoteOutcome.CAST, swarm.vote(0, question, ACCEPT));
+        assertEquals(VoteOutcome.CAST, swarm.vote(0, question, ACCEPT));
+        assertEquals(VoteOutcome.ANSWERED, swarm.vote(0, question, REJECT));
+        assertEquals(VoteOutcome.NO_SUCH_QUESTION, swarm.vote(0, Hash.ZERO, ACCEPT));
+    }
+
+    /** Two of seven may fail, also while the voters agree. */
+    @ParameterizedTest
+    @ValueSource(longs = {5, 6, 7, 8, 9, 10})
+    void twoOfSevenMayCrashWhileTheOthersDecide(long seed) {
+        DecidingSwarm swarm = new DecidingSwarm(7, 7, seed);
+        swarm.swarm().network().loss(0.2);
+        Hash question = swarm.ask(0, "roll out v2", 600);
+        swarm.run(3);
+        for (int voter = 0; voter < 7; voter++) {
+            swarm.vote(voter, question, ACCEPT);
+        }
+        swarm.run(0.002 * seed);
+        swarm.swarm().crash((int) seed % 7);
+        swarm.run(0.002 * seed);
+        swarm.swarm().crash((int) (seed + 3) % 7);
+        assertTrue(swarm.decide(question, 30));
+    }
+
+    /** Each of seven blocks has another voter propose first, so one of them waits for the voter that is gone. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRoundFailsOnlyWithoutItsProposer(boolean isOneGone) {
+        DecidingSwarm swarm = new DecidingSwarm(7, 7, 14);
+        if (isOneGone) {
+            swarm.swarm().crash(6);
+        }
+        for (int height = 0; height < 7; height++) {
+            Hash question = swarm.ask(0, "question " + height, 600);
+            swarm.run(2);
+            for (int voter = 0; voter < 6; voter++) {
+                swarm.vote(voter, question, ACCEPT);
+            }
+            assertTrue(swarm.decide(question, 5));
+        }
+        List<DecisionEvent.RoundFailed> failed = swarm.swarm()
+                .chronicle()
+                .events(DecisionEvent.RoundFailed.class)
+                .toList();
+        assertEquals(isOneGone, !failed.isEmpty(), failed::toString);
+        assertTrue(failed.stream().allMatch(event -> event.round() == 0), failed::toString);
+    }
+
+    /** Whatever was decided stays so, and each voter keeps to what it signed. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void allVotersMayCrashAtAnyMomentAndStartAgain(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        DecidingSwarm swarm = new DecidingSwarm(7, 7, seed);
+        Hash question = swarm.ask(0, "roll out v2", 600);
+        swarm.run(2);
+        for (int voter = 0; voter < 7; voter++) {
+            swarm.vote(voter, question, ACCEPT);
+            swarm.run(random.nextDouble() / 200);
+        }
+        for (int life = 1; life < 4; life++) {
+            for (int agent = 0; agent < 7; agent++) {
+                swarm.swarm().crash(agent);
+            }
+            for (int agent = 0; agent < 7; agent++) {
+                swarm.swarm().resume(agent, life, (agent + 1) % 7);
+            }
+            swarm.run(random.nextDouble());
+        }
+        assertTrue(swarm.decide(question, 60));
+        assertEquals(
+                1,
+                IntStream.range(0, 7)
+                        .mapToObj(agent -> swarm.decisions(agent).view().certificates())
+                        .map(certificates -> certificates.values().stream()
+                                .map(certificate -> certificate.block().hash())
+                                .toList())
+                        .distinct()
+                        .count());
+    }
+
+    @Test
+    void aSideWithoutAQuorumWaits() {
+        DecidingSwarm swarm = new DecidingSwarm(7, 7, 11);
+        Hash question = swarm.ask(0, "roll out v2", 600);
+        swarm.run(2);
+        swarm.swarm().network().only((from, to) -> from < 4 == to < 4);
+        for (int voter = 0; voter < 7; voter++) {
+            swarm.vote(voter, question, ACCEPT);
+        }
+        swarm.run(20);
+        for (int voter = 0; voter < 7; voter++) {
+            assertFalse(swarm.knows(voter, question));
+        }
+        swarm.swarm().network().whole();
+        assertTrue(swarm.decide(question, 60));
+    }
+
+    @Test
+    void manyQuestionsAtOnceAllGetTheirResults() {
+        DecidingSwarm swarm = new DecidingSwarm(7, 7, 12);
+        List<Hash> questions = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            questions.add(swarm.ask(i % 7, "question " + i, 30));
+        }
+        swarm.run(5);
+        for (int i = 0; i < 50; i++) {
+            for (int voter = 0; voter < 7; voter++) {
+                swarm.vote(voter, questions.get(i), 1 + i % 3);
+            }
+        }
+        for (int i = 0; i < 50; i++) {
+            assertTrue(swarm.decide(questions.get(i), 40), "question " + i);
+            assertEquals(1 + i % 3, swarm.result(i % 7, questions.get(i)).choice());
+        }
+    }
+
+    /** Three voters are replaced while one of them is down and a question waits. Answers stay, and so do all results. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void theAuthorityReplacesVoters(long seed) {
+        DecidingSwarm swarm = new DecidingSwarm(10, 7, seed);
+        Hash first = swarm.ask(9, "before", 600);
+        swarm.run(2);
+        IntStream.range(0, 5).forEach(voter -> swarm.vote(voter, first, ACCEPT));
+        assertTrue(swarm.decide(first, 10));
+        Hash waiting = swarm.ask(9, "meanwhile", 600);
+        swarm.run(2);
+        IntStream.range(3, 6).forEach(voter -> swarm.vote(voter, waiting, REJECT));
+        swarm.swarm().crash(0);
+        swarm.found(IntStream.range(3, 10));
+        assertFalse(swarm.decide(waiting, 10));
+        assertTrue(IntStream.range(1, 10).allMatch(agent -> swarm.naming(agent) == 1));
+        assertEquals(VoteOutcome.NOT_A_VOTER, swarm.vote(1, waiting, REJECT));
+        IntStream.range(7, 9).forEach(voter -> swarm.vote(voter, waiting, REJECT));
+        assertTrue(swarm.decide(waiting, 10));
+
+        swarm.join();
+        swarm.swarm().resume(0, 1, 4);
+        swarm.run(5);
+        for (int agent : new int[] {0, 1, 9, 10}) {
+            assertEquals(1, swarm.naming(agent));
+            assertEquals(ACCEPT, swarm.result(agent, first).choice());
+            assertEquals(REJECT, swarm.result(agent, waiting).choice());
+        }
+    }
+
+    /** Voters of other groups are not in each other's rosters. */
+    @Test
+    void votersOfDifferentGroupsDecide() {
+        DecidingSwarm swarm = new DecidingSwarm(24, 7, 14, 8);
+        int[] voters = swarm.oneOfEachGroup();
+        assertTrue(voters.length > 2);
+        swarm.found(IntStream.of(voters));
+        swarm.run(10);
+        Hash question = swarm.ask(20, "roll out v2", 600);
+        swarm.run(5);
+        for (int voter : voters) {
+            assertEquals(VoteOutcome.CAST, swarm.vote(voter, question, ACCEPT));
+        }
+        assertTrue(swarm.decide(question, 10));
+    }
+
+    /** An agent whose swarm has voters, but no question, sends as many datagrams as one of a swarm without. */
+    @Test
+    void aSwarmThatDecidesNothingIsQuiet() {
+        DecidingSwarm swarm = new DecidingSwarm(7, 7, 13);
+        swarm.run(30);
+        for (int agent = 0; agent < 7; agent++) {
+            assertFalse(swarm.decisions(agent).isBusy());
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.murmur.hierarchical.voting;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.voting.DecidingSwarm.Speed;
+import io.murmur.hierarchical.voting.agreement.BlockChoice;
+import io.murmur.hierarchical.voting.agreement.Phase;
+import io.murmur.hierarchical.voting.agreement.Vote;
+import io.murmur.hierarchical.voting.chain.DecisionSettings;
+import io.murmur.hierarchical.voting.chain.VoteOutcome;
+import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.wire.Bytes;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** One voter lies, or has a bad disk, or forgets. The others decide all the same. */
+class VoterTroublesTest {
+    private static final int ACCEPT = 1;
+
+    /** Each of the others counts another answer of the liar, so each refuses what the others propose. */
+    @Test
+    void aVoterThatAnswersEachOtherOneDifferentlyStopsNobody() {
+        DecidingSwarm swarm = new DecidingSwarm(4, 4, 1);
+        Hash question = swarm.ask(0, "roll out v2", 600);
+        swarm.run(2);
+        for (int voter = 0; voter < 3; voter++) {
+            swarm.tell(3, voter, new Content.OfBallot(swarm.ballot(3, question, 1 + voter)));
+        }
+        swarm.swarm().crash(3);
+        for (int voter = 0; voter < 3; voter++) {
+            swarm.vote(voter, question, ACCEPT);
+        }
+        assertTrue(swarm.decide(question, 10));
+        assertEquals(0, swarm.result(0, question).answer(swarm.voter(3)));
+    }
+
+    /** The voter tries again at a steady pace, and others decide once it can save its vote. */
+    @Test
+    void aVoterWithAFullDiskVotesWhenThereIsRoom() {
+        DecidingSwarm swarm = new DecidingSwarm(3, 3, 2);
+        Hash question = swarm.ask(0, "roll out v2", 600);
+        swarm.run(2);
+        IntStream.range(0, 3).forEach(voter -> swarm.vote(voter, question, ACCEPT));
+        swarm.disk(2).speed = Speed.FULL;
+        assertFalse(swarm.decide(question, 10));
+        assertTrue(swarm.disk(2).failures() < 400, () -> swarm.disk(2).failures() + " attempts");
+        swarm.disk(2).speed = Speed.FAST;
+        assertTrue(swarm.decide(question, 10));
+    }
+
+    @Test
+    void votersWithSlowDisksDecide() {
+        DecidingSwarm swarm = new DecidingSwarm(4, 4, 3);
+        Hash question = swarm.ask(0, "roll out v2", 600);
+        swarm.run(2);
+        IntStream.range(0, 4).forEach(voter -> swarm.disk(voter).speed = Speed.SLOW);
+        for (int voter = 0; voter < 4; voter++) {
+            assertEquals(VoteOutcome.NOT_SAVED, swarm.vote(voter, question, ACCEPT));
+            assertEquals(VoteOutcome.CAST, swarm.vote(voter, question, ACCEPT));
+        }
+        assertTrue(swarm.decide(question, 10));
+    }
+
+    @Test
+    void aForgedVoteWakesNobody() {
+        DecidingSwarm swarm = new DecidingSwarm(5, 4, 4);
+        Vote forged = new Vote(0, 0, 1, Phase.PREVOTE, BlockChoice.NIL, Bytes.of(new byte[64]));
+        swarm.tell(4, 0, new Content.OfAgreement(0, forged));
+        swarm.run(1);
+        assertFalse(swarm.decisions(0).isBusy());
+    }
+
+    /**
+     * Three voters decide while the fourth is cut off. The proposer tells the result, but nobody hears that before it is gone for
+     * good. The two others restart at that moment.
+     */
+    @Test
+    void aResultThatNobodyHeardBeforeACrashIsToldAfterwards() {
+        DecidingSwarm swarm = new DecidingSwarm(4, 4, 5);
+        Hash question = swarm.ask(0, "roll out v2", 600);
+        swarm.run(2);
+        swarm.swarm().network().only((from, to) -> from < 3 && to < 3);
+        IntStream.range(0, 3).forEach(voter -> swarm.vote(voter, question, ACCEPT));
+        assertTrue(swarm.swarm()
+                .until(() -> IntStream.range(0, 3).allMatch(voter -> swarm.knows(voter, question)), 5 * Swarm.SECOND));
+        List<Integer> told =
+                IntStream.range(0, 3).filter(swarm::hasCertificate).boxed().toList();
+        assertEquals(1, told.size());
+        IntStream.range(0, 3).forEach(swarm.swarm()::crash);
+        IntStream.range(0, 3)
+                .filter(voter -> !told.contains(voter))
+                .forEach(voter -> swarm.swarm().resume(voter, 1, 3));
+        swarm.swarm().network().whole();
+        assertTrue(swarm.decide(question, 60));
+    }
+
+    @Test
+    void anAgentThatNoLongerVotesGoesOn() {
+        DecidingSwarm swarm = new DecidingSwarm(7, 7, 5);
+        Hash question = swarm.ask(0, "roll out v2", 600);
+        swarm.run(2);
+        for (int voter = 3; voter < 7; voter++) {
+            swarm.vote(voter, question, ACCEPT);
+        }
+        swarm.found(IntStream.range(0, 4));
+        swarm.run(5);
+        for (int agent = 0; agent < 7; agent++) {
+            assertEquals(1, swarm.naming(agent));
+            assertEquals(1, swarm.decisions(agent).view().open().size());
+        }
+    }
+
+    /** The state holds no more than what belongs to the last blocks, so a newcomer takes no old question for an open one. */
+    @Test
+    void hundredsOfDecisionsLeaveABoundedState() {
+        DecidingSwarm swarm = new DecidingSwarm(2, 1, 6);
+        int count = DecisionSettings.LOCAL.blocksKept() + 50;
+        for (int i = 0; i < count; i++) {
+            Hash question = swarm.ask(i % 2, "question " + i, 3_600);
+            swarm.run(1);
+            swarm.vote(0, question, ACCEPT);
+            assertTrue(swarm.decide(question, 5), "question " + i);
+        }
+        swarm.join();
+        swarm.run(10);
+        State state = swarm.swarm().agent(2).state();
+        assertTrue(state.size() - state.tombstones() <= 2 * DecisionSettings.LOCAL.blocksKept() + 10, state::toString);
+        assertEquals(0, swarm.decisions(2).view().open().size());
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.hierarchical.voting.agreement;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,164 @@
+package io.murmur.hierarchical.voting.chain;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.voting.TestKey;
+import io.murmur.hierarchical.voting.epoch.EpochVoter;
+import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+class PassportsProperties {
+    private static final TestKey AUTHORITY = new TestKey(100);
+    private static final TestKey ADA = new TestKey(1);
+    private static final TestKey BEN = new TestKey(2);
+    private static final long DAY = 86_400_000;
+
+    private final Hasher hasher = new Hasher();
+
+    private Passports passports() {
+        return new Passports(AUTHORITY.publicKey(), TestKey::isBy, hasher);
+    }
+
+    /** A passport that holds for ten days. */
+    private Passport passport(Bytes key, int fromDay, int weight, TestKey by) {
+        Passport unsigned =
+                new Passport(key, fromDay, "agent", "team", weight, fromDay * DAY, (fromDay + 10) * DAY, Bytes.NONE);
+        return unsigned.signed(by.sign(unsigned.subject(hasher)));
+    }
+
+    private Passport passport(TestKey agent, int fromDay) {
+        return passport(agent.publicKey(), fromDay, 1, AUTHORITY);
+    }
+
+    private Revocation revocation(Passport passport, TestKey by) {
+        Revocation unsigned = Revocation.of(passport, passport.fromMillis(), passport.untilMillis());
+        return unsigned.signed(by.sign(unsigned.subject(hasher)));
+    }
+
+    private Entry entry(byte[] key, Bytes value) {
+        return Entry.put(new Origin(1, 1, Scope.SWARM), key, value.toArray(), hasher);
+    }
+
+    private Entry told(Passport passport) {
+        return entry(Passports.key(passport.key(), hasher), passport.encode());
+    }
+
+    private Entry told(Revocation revocation) {
+        return entry(Passports.key(BEN.publicKey(), revocation, hasher), revocation.encode());
+    }
+
+    private static boolean learn(Passports passports, Entry entry) {
+        return passports.learnt(DecisionNames.of(entry), entry);
+    }
+
+    @Example
+    void aRevokedAgentIsOneAgainWithALaterPassport() {
+        Passports passports = passports();
+        Bytes ada = ADA.publicKey();
+        assertNull(passports.passport(ada));
+
+        assertTrue(learn(passports, told(passport(ADA, 1))));
+
+        assertTrue(learn(passports, told(revocation(passport(ADA, 3), AUTHORITY))));
+        assertTrue(passports.isRevoked(ada), "an earlier passport is revoked, too");
+        assertFalse(passports.isRevoked(BEN.publicKey()));
+
+        assertTrue(learn(passports, told(passport(ADA, 4))));
+        assertFalse(passports.isRevoked(ada));
+    }
+
+    @Property(tries = 100)
+    void theOrderOfEntriesDoesNotMatter(@ForAll long seed) {
+        Random random = new Random(seed);
+        List<Entry> entries = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            Passport passport = passport(random.nextBoolean() ? ADA : BEN, random.nextInt(20));
+            entries.add(random.nextInt(3) == 0 ? told(revocation(passport, AUTHORITY)) : told(passport));
+        }
+        Passports one = passports();
+        entries.forEach(entry -> learn(one, entry));
+        Collections.shuffle(entries, random);
+        Passports other = passports();
+        entries.forEach(entry -> learn(other, entry));
+        for (TestKey agent : List.of(ADA, BEN)) {
+            Bytes key = agent.publicKey();
+            assertEquals(one.passport(key), other.passport(key));
+            assertEquals(one.isRevoked(key), other.isRevoked(key));
+        }
+        entries.forEach(entry -> assertFalse(learn(one, entry), "nothing is new any more"));
+    }
+
+    @Example
+    void onlyTheAuthorityAndTheAgentItselfAreHeard() {
+        Passports passports = passports();
+        Passport good = passport(ADA, 1);
+        assertFalse(learn(passports, told(passport(ADA.publicKey(), 1, 1, BEN))), "ben is no authority");
+        assertFalse(learn(passports, entry(Passports.key(BEN.publicKey(), hasher), good.encode())), "ben told it");
+        assertFalse(learn(passports, told(revocation(good, ADA))));
+        assertNull(passports.passport(ADA.publicKey()));
+        assertFalse(passports.isRevoked(ADA.publicKey()));
+    }
+
+    /** Signatures are not what counts here, and a thousand of them take long. */
+    @Example
+    void votersHaveRoomHoweverManyAgentsThereAre() {
+        Passports passports = new Passports(AUTHORITY.publicKey(), (_, _, _) -> true, hasher);
+        Random random = new Random(1);
+        List<Bytes> others = new ArrayList<>();
+        for (int i = 0; i < Passports.PASSPORTS_MAX + 10; i++) {
+            byte[] key = new byte[EpochVoter.KEY_BYTES];
+            random.nextBytes(key);
+            others.add(Bytes.of(key));
+            learn(passports, told(new Passport(Bytes.of(key), i, "", "", 0, 1, 2, Bytes.of(new byte[64]))));
+        }
+        Passport voter = passport(ADA, 1);
+        assertTrue(learn(passports, told(voter)));
+        assertEquals(voter, passports.passport(ADA.publicKey()));
+        assertEquals(
+                Passports.PASSPORTS_MAX - 1,
+                others.stream().filter(key -> passports.passport(key) != null).count());
+    }
+
+    @Example
+    void aRevocationIsTheSameAfterItWasWrittenAndRead() {
+        Revocation revocation = revocation(passport(ADA, 1), AUTHORITY);
+        assertEquals(revocation, Revocation.read(revocation.encode()));
+        assertEquals(revocation, Passports.revocation(told(revocation)));
+        assertNull(Passports.revocation(told(passport(ADA, 1))));
+        assertNotNull(revocation.signature());
+    }
+
+    @Property(tries = 200)
+    void aChangedRevocationRevokesNothing(@ForAll long seed) {
+        Random random = new Random(seed);
+        Revocation revocation = revocation(passport(ADA, 1), AUTHORITY);
+        byte[] bytes = revocation.encode().toArray();
+        bytes[random.nextInt(bytes.length)] ^= (byte) (1 + random.nextInt(255));
+        Passports passports = passports();
+        assertFalse(learn(passports, entry(Passports.key(BEN.publicKey(), revocation, hasher), Bytes.of(bytes))));
+        assertNotEquals(revocation, Revocation.read(Bytes.of(bytes)));
+    }
+
+    @Property(tries = 200)
+    void anyBytesAreReadWithoutHarm(@ForAll byte[] any) {
+        assertDoesNotThrow(() -> Revocation.read(Bytes.of(any)));
+    }
+}

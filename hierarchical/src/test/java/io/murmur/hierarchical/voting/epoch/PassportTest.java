@@ -1,0 +1,59 @@
+package io.murmur.hierarchical.voting.epoch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.murmur.hierarchical.voting.TestKey;
+import io.murmur.hierarchical.voting.epoch.Passport.Flaw;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class PassportTest {
+    private static final TestKey AUTHORITY = new TestKey(100);
+
+    private final Hasher hasher = new Hasher();
+    private final Passport passport = signed(AUTHORITY);
+
+    private Passport signed(TestKey by) {
+        Passport unsigned =
+                new Passport(new TestKey(1).publicKey(), -5, "agent-1", "team blue", 3, 1_000, 2_000, Bytes.NONE);
+        return unsigned.signed(by.sign(unsigned.subject(hasher)));
+    }
+
+    private @Nullable Flaw flaw(Passport of, long millis) {
+        return of.flaw(AUTHORITY.publicKey(), millis, TestKey::isBy, hasher);
+    }
+
+    @Test
+    void holdsForItsTime() {
+        assertEquals(Flaw.EARLY, flaw(passport, 999));
+        assertNull(flaw(passport, 1_000));
+        assertNull(flaw(passport, 1_999));
+        assertEquals(Flaw.EXPIRED, flaw(passport, 2_000));
+    }
+
+    @Test
+    void doesNotHoldWhenAnotherAuthoritySignedIt() {
+        assertEquals(Flaw.FOREIGN, flaw(signed(new TestKey(101)), 1_500));
+    }
+
+    @Test
+    void isTheSameAfterItWasWrittenAndRead() {
+        assertEquals(passport, Passport.read(passport.encode()));
+    }
+
+    @Test
+    void doesNotHoldWithAnyBitChanged() {
+        byte[] good = passport.encode().toArray();
+        for (int bit = 0; bit < 8 * good.length; bit++) {
+            byte[] bad = good.clone();
+            bad[bit / 8] ^= (byte) (1 << (bit % 8));
+            Passport read = Passport.read(Bytes.of(bad));
+            assertNotEquals(passport, read);
+            assertEquals(Flaw.FOREIGN, read == null ? Flaw.FOREIGN : flaw(read, 1_500), "bit " + bit);
+        }
+    }
+}

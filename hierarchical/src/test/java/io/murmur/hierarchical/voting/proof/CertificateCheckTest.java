@@ -1,0 +1,197 @@
+package io.murmur.hierarchical.voting.proof;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.hierarchical.voting.TestKey;
+import io.murmur.hierarchical.voting.agreement.Block;
+import io.murmur.hierarchical.voting.agreement.BlockChoice;
+import io.murmur.hierarchical.voting.agreement.Phase;
+import io.murmur.hierarchical.voting.agreement.QuestionOutcome;
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.agreement.Vote;
+import io.murmur.hierarchical.voting.agreement.VoterReport;
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.Nominee;
+import io.murmur.hierarchical.voting.epoch.WeightRule;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.Finding;
+import io.murmur.hierarchical.voting.proof.CertificateCheck.Refusal;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class CertificateCheckTest {
+    private static final int ROUND = 3;
+    private static final TestKey AUTHORITY = new TestKey(100);
+    private static final Bytes KEY = Bytes.of(new byte[] {0, 1, 2});
+    private static final Question QUESTION = new Question("roll out v2?", Question.YES_OR_NO, 1_000);
+
+    private final Hasher hasher = new Hasher();
+    private final CertificateCheck check = new CertificateCheck(TestKey::isBy, hasher);
+    private final List<TestKey> keys = IntStream.range(0, 7)
+            .mapToObj(TestKey::new)
+            .sorted((one, other) -> java.util.Arrays.compareUnsigned(
+                    one.publicKey().toArray(), other.publicKey().toArray()))
+            .toList();
+    private final Epoch epoch = epoch(keys, 1, 1, 1, 1, 1, 1, 1);
+    private final Hash id = Question.id(KEY.toArray(), QUESTION.encode(), hasher);
+
+    private Epoch epoch(List<TestKey> voters, int... votes) {
+        List<Nominee> nominees = IntStream.range(0, votes.length)
+                .mapToObj(voter -> new Nominee(voters.get(voter).publicKey(), votes[voter], "principal " + voter))
+                .toList();
+        return Epoch.named(null, 0, Hash.ZERO, WeightRule.STAKE, nominees, hasher);
+    }
+
+    private QuestionResult result(int... answers) {
+        return QuestionResult.of(id, answers, epoch.voterSet(), false);
+    }
+
+    private Block block(int number, QuestionResult result) {
+        return Block.of(number, 0, Hash.ZERO, 5_000, List.of(result), VoterReport.NONE, Hash.ZERO, hasher);
+    }
+
+    private Vote precommit(Block block, int voter, TestKey by) {
+        Vote vote =
+                new Vote(block.height(), ROUND, voter, Phase.PRECOMMIT, new BlockChoice(block.hash(), -1), Bytes.NONE);
+        return vote.signed(by.sign(vote.subject(epoch.hash(), hasher)));
+    }
+
+    private DecisionRecord signed(Block block, int... voters) {
+        List<Vote> precommits = IntStream.of(voters)
+                .mapToObj(voter -> precommit(block, voter, keys.get(voter)))
+                .toList();
+        return record(new Certificate(block, ROUND, precommits));
+    }
+
+    private DecisionRecord record(Certificate certificate) {
+        Founding founding = new Founding(epoch, AUTHORITY.sign(Founding.subject(epoch, hasher)));
+        return new DecisionRecord(new EpochTrail(founding, List.of()), KEY, QUESTION.encode(), certificate);
+    }
+
+    private DecisionRecord good() {
+        return signed(block(0, result(1, 1, 2, 1, 0, 1, 1)), 0, 2, 3, 5, 6);
+    }
+
+    private void assertRefused(Refusal why, DecisionRecord decision) {
+        assertEquals(new Finding.Refused(why), check.check(decision.encode(), AUTHORITY.publicKey()));
+    }
+
+    @Test
+    void acceptsWhatFiveOfSevenSigned() {
+        DecisionRecord good = good();
+        Finding.Accepted accepted =
+                assertInstanceOf(Finding.Accepted.class, check.check(good.encode(), AUTHORITY.publicKey()));
+        assertEquals(good, accepted.decision());
+        assertEquals(QUESTION, accepted.question());
+        assertEquals(QuestionOutcome.DECIDED, accepted.result().outcome());
+        assertEquals(1, accepted.result().choice());
+        assertEquals(2, accepted.result().answer(2));
+    }
+
+    @Test
+    void refusesItWithAnyByteChanged() {
+        byte[] good = good().encode().toArray();
+        Set<Refusal> reasons = EnumSet.noneOf(Refusal.class);
+        for (int at = 0; at < good.length; at++) {
+            byte[] bad = good.clone();
+            bad[at] ^= (byte) (1 << (at % 8));
+            Finding.Refused refused = assertInstanceOf(
+                    Finding.Refused.class, check.check(Bytes.of(bad), AUTHORITY.publicKey()), "byte " + at);
+            reasons.add(refused.why());
+        }
+        assertTrue(reasons.containsAll(EnumSet.of(
+                Refusal.UNREADABLE, Refusal.OTHER_AUTHORITY, Refusal.FORGED_SIGNATURE, Refusal.OTHER_QUESTION)));
+    }
+
+    @Test
+    void refusesEveryPartOfIt() {
+        byte[] good = good().encode().toArray();
+        for (int length = 0; length < good.length; length++) {
+            assertEquals(
+                    new Finding.Refused(Refusal.UNREADABLE),
+                    check.check(Bytes.copyOf(good, 0, length), AUTHORITY.publicKey()));
+        }
+    }
+
+    @Test
+    void refusesTheVotersOfAnotherAuthority() {
+        assertEquals(
+                new Finding.Refused(Refusal.OTHER_AUTHORITY),
+                check.check(good().encode(), new TestKey(101).publicKey()));
+    }
+
+    @Test
+    void refusesABlockOfAnotherEpoch() {
+        assertRefused(Refusal.OTHER_EPOCH, signed(block(1, result(1, 1, 1, 1, 1, 1, 1)), 0, 1, 2, 3, 4));
+    }
+
+    @Test
+    void refusesAResultThatTheAnswersDoNotGive() {
+        QuestionResult fair = result(1, 1, 1, 1, 1, 2, 2);
+        QuestionResult turned = new QuestionResult(id, QuestionOutcome.DECIDED, 2, fair.answers());
+        assertRefused(Refusal.FALSE_COUNT, signed(block(0, turned), 0, 1, 2, 3, 4));
+    }
+
+    @Test
+    void refusesAChoiceThatTheQuestionDoesNotHave() {
+        int beyond = QUESTION.choices().size() + 1;
+        assertRefused(Refusal.FALSE_COUNT, signed(block(0, result(1, 1, 1, 1, 1, 1, beyond)), 0, 1, 2, 3, 4));
+        QuestionResult chosen = result(beyond, beyond, beyond, beyond, beyond, beyond, beyond);
+        assertRefused(Refusal.FALSE_COUNT, signed(block(0, chosen), 0, 1, 2, 3, 4));
+    }
+
+    @Test
+    void refusesWhatFourOfSevenSigned() {
+        assertRefused(Refusal.NO_QUORUM, signed(block(0, result(1, 1, 1, 1, 1, 1, 1)), 0, 1, 2, 3));
+    }
+
+    @Test
+    void refusesASignatureInTheNameOfAnother() {
+        Block block = block(0, result(1, 1, 1, 1, 1, 1, 1));
+        List<Vote> precommits = IntStream.range(0, 5)
+                .mapToObj(voter -> precommit(block, voter, keys.get(Math.min(voter, 3))))
+                .toList();
+        assertRefused(Refusal.FORGED_SIGNATURE, record(new Certificate(block, ROUND, precommits)));
+    }
+
+    @Test
+    void refusesASignatureOfNoVoter() {
+        Block block = block(0, result(1, 1, 1, 1, 1, 1, 1));
+        List<Vote> precommits = IntStream.of(0, 1, 2, 3, 4, 7)
+                .mapToObj(voter -> precommit(block, voter, voter < 7 ? keys.get(voter) : new TestKey(50)))
+                .toList();
+        assertRefused(Refusal.UNKNOWN_VOTER, record(new Certificate(block, ROUND, precommits)));
+    }
+
+    @Test
+    void refusesTheAnswerToAnotherQuestion() {
+        DecisionRecord good = good();
+        Bytes other = new Question("roll out v3?", QUESTION.choices(), QUESTION.endMillis()).encode();
+        assertRefused(Refusal.OTHER_QUESTION, new DecisionRecord(good.trail(), KEY, other, good.certificate()));
+    }
+
+    @Test
+    void saysHowManyVotersMayFail() {
+        assertEquals(
+                List.of(0, 0, 0, 1, 1, 1, 2, 2, 2, 3),
+                IntStream.rangeClosed(1, 10)
+                        .mapToObj(voters ->
+                                borne(IntStream.generate(() -> 1).limit(voters).toArray()))
+                        .toList());
+        assertEquals(0, borne(4, 1, 1, 1, 1, 1, 1), "the heavy one is needed");
+        assertEquals(1, borne(3, 2, 2, 2, 1), "any one, but not any two");
+    }
+
+    private int borne(int... weights) {
+        return epoch(IntStream.range(0, weights.length).mapToObj(TestKey::new).toList(), weights)
+                .failuresBorne();
+    }
+}
