@@ -15,14 +15,20 @@ import java.util.stream.Stream;
  * @param every the time between two checks
  * @param within how long a check may take
  */
-public record CheckSpec(String http, String tcp, Span ttl, List<String> command, Span every, Span within) {
-    private static final Span SECOND = Span.parse("1s");
-    private static final Span WITHIN_MAX = Span.parse("1m");
-    private static final Span DAY = Span.parse("1d");
+public record CheckSpec(
+        String http,
+        String tcp,
+        ConfigDuration ttl,
+        List<String> command,
+        ConfigDuration every,
+        ConfigDuration within) {
+    private static final ConfigDuration SECOND = ConfigDuration.parse("1s");
+    private static final ConfigDuration WITHIN_MAX = ConfigDuration.parse("1m");
+    private static final ConfigDuration DAY = ConfigDuration.parse("1d");
 
     /** No check. */
-    public static final CheckSpec NONE =
-            new CheckSpec("", "", new Span(0), List.of(), Span.parse("10s"), Span.parse("2s"));
+    public static final CheckSpec NONE = new CheckSpec(
+            "", "", new ConfigDuration(0), List.of(), ConfigDuration.parse("10s"), ConfigDuration.parse("2s"));
 
     public CheckSpec {
         long kinds = Stream.of(!http.isEmpty(), !tcp.isEmpty(), ttl.nanos() > 0, !command.isEmpty())
@@ -54,7 +60,7 @@ public record CheckSpec(String http, String tcp, Span ttl, List<String> command,
     }
 
     /** Returns how long a check may take. It ends before the next one begins, whatever {@code within} says. */
-    public Span limit() {
+    public ConfigDuration limit() {
         return within.nanos() <= every.nanos() ? within : every;
     }
 

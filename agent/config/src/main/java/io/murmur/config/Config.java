@@ -17,19 +17,19 @@ public record Config(
         Agent agent,
         Security security,
         Transport transport,
-        GossipKnobs gossip,
-        MembershipKnobs membership,
-        TreeKnobs tree,
-        LimitKnobs limits,
+        GossipConfig gossip,
+        MembershipConfig membership,
+        TreeConfig tree,
+        LimitConfig limits,
         Caches caches,
         Api api,
-        ServiceKnobs services,
-        DnsKnobs dns,
+        ServiceConfig services,
+        DnsConfig dns,
         Store store,
-        LedgerKnobs ledger,
+        LedgerConfig ledger,
         Log log,
-        EventKnobs events,
-        TelemetryKnobs telemetry) {
+        EventConfig events,
+        TelemetryConfig telemetry) {
     private static final long MILLI = 1_000_000L;
 
     public Config {
@@ -41,7 +41,7 @@ public record Config(
         long least = Math.ceilDiv(Math.max(mates, groups), MILLI) * MILLI;
         Check.that(
                 gossip.tombstone().nanos() >= least,
-                "gossip.tombstone must be at least " + new Span(least) + ", in which every cut is noticed");
+                "gossip.tombstone must be at least " + new ConfigDuration(least) + ", in which every cut is noticed");
         Check.that(
                 security.passport.isEmpty() || !store.dataDir.isEmpty(),
                 "security.passport needs store.dataDir: without it an agent is another one at each start");
@@ -53,23 +53,23 @@ public record Config(
     /** The defaults, which suit a local network. */
     public static final Config DEFAULT = new Config(
             new Swarm("murmur", Topology.FLAT),
-            new Agent("", new HostPort("127.0.0.1", 7946), "", List.of(), Span.parse("500ms")),
+            new Agent("", new HostPort("127.0.0.1", 7946), "", List.of(), ConfigDuration.parse("500ms")),
             new Security(List.of(), "", Signatures.ED25519, 4_096),
             new Transport(Sockets.AUTO, new Size(1_200), Size.parse("4MiB"), Size.parse("4MiB"), 8_192),
-            GossipKnobs.DEFAULT,
-            MembershipKnobs.DEFAULT,
-            TreeKnobs.DEFAULT,
-            LimitKnobs.DEFAULT,
+            GossipConfig.DEFAULT,
+            MembershipConfig.DEFAULT,
+            TreeConfig.DEFAULT,
+            LimitConfig.DEFAULT,
             new Caches(65_536, 4_096, 4_096, 1_024),
             new Api(
                     true,
                     new HostPort("127.0.0.1", 7947),
                     false,
                     Size.parse("1MiB"),
-                    Span.parse("1s"),
+                    ConfigDuration.parse("1s"),
                     4_096,
                     64,
-                    Span.parse("15s"),
+                    ConfigDuration.parse("15s"),
                     List.of(),
                     "",
                     "",
@@ -80,13 +80,13 @@ public record Config(
                     "",
                     Size.parse("10MiB"),
                     10),
-            ServiceKnobs.DEFAULT,
-            DnsKnobs.DEFAULT,
-            new Store("", Span.parse("200ms"), Sync.INTERVAL, WhenFailed.ACCEPT, Span.parse("24h")),
-            LedgerKnobs.DEFAULT,
+            ServiceConfig.DEFAULT,
+            DnsConfig.DEFAULT,
+            new Store("", ConfigDuration.parse("200ms"), Sync.INTERVAL, WhenFailed.ACCEPT, ConfigDuration.parse("24h")),
+            LedgerConfig.DEFAULT,
             new Log(LogFormat.PLAIN, LogLevel.INFO),
-            EventKnobs.DEFAULT,
-            TelemetryKnobs.DEFAULT);
+            EventConfig.DEFAULT,
+            TelemetryConfig.DEFAULT);
 
     /**
      * The swarm that the agent belongs to.
@@ -127,7 +127,7 @@ public record Config(
             HostPort bind,
             String advertise,
             @Live List<HostPort> join,
-            Span leave,
+            ConfigDuration leave,
             @Live Tags tags,
             @Live boolean load)
             implements Section {
@@ -149,18 +149,25 @@ public record Config(
         }
 
         /** Makes a section without a location. */
-        public Agent(String name, HostPort bind, String advertise, List<HostPort> join, Span leave) {
+        public Agent(String name, HostPort bind, String advertise, List<HostPort> join, ConfigDuration leave) {
             this(name, "", bind, advertise, join, leave);
         }
 
         /** Makes a section for an agent that does not tell its load. */
         public Agent(
-                String name, String zone, HostPort bind, String advertise, List<HostPort> join, Span leave, Tags tags) {
+                String name,
+                String zone,
+                HostPort bind,
+                String advertise,
+                List<HostPort> join,
+                ConfigDuration leave,
+                Tags tags) {
             this(name, zone, bind, advertise, join, leave, tags, false);
         }
 
         /** Makes a section without tags. */
-        public Agent(String name, String zone, HostPort bind, String advertise, List<HostPort> join, Span leave) {
+        public Agent(
+                String name, String zone, HostPort bind, String advertise, List<HostPort> join, ConfigDuration leave) {
             this(name, zone, bind, advertise, join, leave, Tags.NONE);
         }
     }
@@ -293,10 +300,10 @@ public record Config(
             HostPort bind,
             boolean exposed,
             Size bodyMax,
-            @Live Span writeWait,
+            @Live ConfigDuration writeWait,
             int watchHistory,
             int watchersMax,
-            Span heartbeat,
+            ConfigDuration heartbeat,
             @Live List<String> hosts,
             String health,
             String socket,
@@ -341,10 +348,10 @@ public record Config(
                 HostPort bind,
                 boolean exposed,
                 Size bodyMax,
-                Span writeWait,
+                ConfigDuration writeWait,
                 int watchHistory,
                 int watchersMax,
-                Span heartbeat) {
+                ConfigDuration heartbeat) {
             this(
                     enabled,
                     bind,
@@ -376,7 +383,8 @@ public record Config(
      * @param whenFailed what happens to writes while the disk fails
      * @param eraseAfter the longest time that a deleted value stays in the data directory
      */
-    public record Store(String dataDir, Span interval, Sync sync, WhenFailed whenFailed, Span eraseAfter)
+    public record Store(
+            String dataDir, ConfigDuration interval, Sync sync, WhenFailed whenFailed, ConfigDuration eraseAfter)
             implements Section {
         public Store {
             Check.that(interval.nanos() >= 10_000_000, "interval must be at least 10ms");
@@ -385,7 +393,7 @@ public record Config(
         }
 
         /** Makes a section that answers writes before they are on the disk, and accepts them while the disk fails. */
-        public Store(String dataDir, Span interval) {
+        public Store(String dataDir, ConfigDuration interval) {
             this(
                     dataDir,
                     interval,
@@ -454,7 +462,7 @@ public record Config(
     }
 
     /** Returns the settings of gossip. In a tree, updates spread along its branches, and gossip only finds what was missed. */
-    private static GossipSettings rounds(Swarm swarm, GossipKnobs gossip) {
+    private static GossipSettings rounds(Swarm swarm, GossipConfig gossip) {
         GossipSettings settings = gossip.settings();
         return swarm.topology == Topology.FLAT ? settings : settings.withQuiet(0, settings.quietIntervalNanosMax());
     }

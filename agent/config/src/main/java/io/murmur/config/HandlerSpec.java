@@ -10,11 +10,11 @@ import java.util.List;
  * @param run the program and its arguments; no shell reads them
  * @param within how long the command may take
  */
-public record HandlerSpec(Occasion on, String name, List<String> run, Span within) {
-    private static final Span WITHIN_MAX = Span.parse("1h");
+public record HandlerSpec(Occasion on, String name, List<String> run, ConfigDuration within) {
+    private static final ConfigDuration WITHIN_MAX = ConfigDuration.parse("1h");
 
     /** What holds where nothing is said. It is no handler yet. */
-    static final HandlerSpec NONE = new HandlerSpec(Occasion.EVENT, "", List.of(), Span.parse("30s"));
+    static final HandlerSpec NONE = new HandlerSpec(Occasion.EVENT, "", List.of(), ConfigDuration.parse("30s"));
 
     public HandlerSpec {
         Check.that(on.named() || name.isEmpty(), "name is for on: event and on: query");

@@ -12,7 +12,7 @@ final class Scalars {
     static boolean known(Class<?> type) {
         return type.isPrimitive()
                 || type.isEnum()
-                || List.of(String.class, Span.class, Size.class, HostPort.class, Tags.class)
+                || List.of(String.class, ConfigDuration.class, Size.class, HostPort.class, Tags.class)
                         .contains(type);
     }
 
@@ -31,8 +31,8 @@ final class Scalars {
         if (type == boolean.class) {
             return bool(text);
         }
-        if (type == Span.class) {
-            return Span.parse(text);
+        if (type == ConfigDuration.class) {
+            return ConfigDuration.parse(text);
         }
         if (type == Size.class) {
             return Size.parse(text);

@@ -159,7 +159,7 @@ class ConfigReaderTest {
                 "MURMUR_AGENT_JOIN", "a:1, [::1]:2",
                 "MURMUR_TRANSPORT_MTU", "1400B");
         Config config = ConfigReader.read("test.yaml", "gossip:\n  newsInterval: 9ms\n", environment);
-        assertEquals(Span.parse("7ms"), config.gossip().newsInterval());
+        assertEquals(ConfigDuration.parse("7ms"), config.gossip().newsInterval());
         assertEquals(
                 List.of(new HostPort("a", 1), new HostPort("::1", 2)),
                 config.agent().join());

@@ -20,7 +20,8 @@ class ConfigurationPageTest {
         for (Knob.Section section : Knob.sections()) {
             for (Knob knob : section.knobs()) {
                 Object standard = ConfigurationPage.standard(Config.DEFAULT, knob.path());
-                boolean number = standard instanceof Number || standard instanceof Span || standard instanceof Size;
+                boolean number =
+                        standard instanceof Number || standard instanceof ConfigDuration || standard instanceof Size;
                 if (number == knob.higher().isEmpty()) {
                     silent.add(knob.path());
                 }
@@ -33,7 +34,7 @@ class ConfigurationPageTest {
     void rangesAreThoseOfTheChecks() {
         assertEquals("0 to 31", Ranges.of("gossip.fanout", 0));
         assertEquals("0 to 1", Ranges.of("gossip.uniformShare", 0.5));
-        assertEquals("10ms or more", Ranges.of("store.interval", Span.parse("200ms")));
+        assertEquals("10ms or more", Ranges.of("store.interval", ConfigDuration.parse("200ms")));
         assertEquals("1200B to 2000B", Ranges.of("transport.mtu", Size.parse("1200B")));
         assertEquals("flat or hierarchical", Ranges.of("swarm.topology", Config.Topology.FLAT));
     }

@@ -33,7 +33,7 @@ final class Ranges {
 
     private static final Scale INTEGERS = new Scale(Math::toIntExact, Integer.MAX_VALUE, Integer.MAX_VALUE, 1);
     private static final Scale HUNDREDTHS = new Scale(n -> n / 100.0, 1_000_000_000, 1_000_000_000, 1);
-    private static final Scale MILLIS = new Scale(n -> new Span(n * MILLI), YEAR_MILLIS, 60_000, 1_000);
+    private static final Scale MILLIS = new Scale(n -> new ConfigDuration(n * MILLI), YEAR_MILLIS, 60_000, 1_000);
     private static final Scale BYTES = new Scale(n -> new Size(n), 1L << 38, MEBI, MEBI);
 
     private Ranges() {}
@@ -43,7 +43,7 @@ final class Ranges {
         return switch (standard) {
             case Integer number -> numbers(path, number, INTEGERS);
             case Double number -> numbers(path, Math.round(number * 100), HUNDREDTHS);
-            case Span span -> numbers(path, span.nanos() / MILLI, MILLIS);
+            case ConfigDuration span -> numbers(path, span.nanos() / MILLI, MILLIS);
             case Size size -> numbers(path, size.bytes(), BYTES);
             case Boolean _ -> Scalars.expected(boolean.class);
             case List<?> _ -> "a list";

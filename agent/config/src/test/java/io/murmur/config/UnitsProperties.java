@@ -12,7 +12,7 @@ import net.jqwik.api.constraints.LongRange;
 class UnitsProperties {
     @Property
     void aDurationReadsAsItWasWritten(@ForAll @LongRange(min = 0, max = 999_999_999_999L) long nanos) {
-        assertEquals(new Span(nanos), Span.parse(new Span(nanos).toString()));
+        assertEquals(new ConfigDuration(nanos), ConfigDuration.parse(new ConfigDuration(nanos).toString()));
     }
 
     @Property
@@ -31,7 +31,7 @@ class UnitsProperties {
     @Example
     void nonsenseIsRefused() {
         for (String text : new String[] {"", "5", "ms", "-1s", "1.5s", "5 weeks"}) {
-            assertThrows(IllegalArgumentException.class, () -> Span.parse(text), text);
+            assertThrows(IllegalArgumentException.class, () -> ConfigDuration.parse(text), text);
         }
         for (String text : new String[] {"", "many", "-1B", "1TiB", "1.5KiB"}) {
             assertThrows(IllegalArgumentException.class, () -> Size.parse(text), text);

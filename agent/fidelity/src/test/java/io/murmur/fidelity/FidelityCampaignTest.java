@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.sim.forecast.AgentSettings;
-import io.murmur.sim.forecast.Outlook;
-import io.murmur.sim.forecast.Programme;
-import io.murmur.sim.forecast.Prospect;
-import io.murmur.sim.forecast.Rehearsal;
+import io.murmur.sim.forecast.ForecastPlan;
+import io.murmur.sim.forecast.ForecastResult;
+import io.murmur.sim.forecast.Forecaster;
+import io.murmur.sim.forecast.SwarmSpec;
 import io.murmur.sim.network.Latency;
 import java.io.IOException;
 import java.util.List;
@@ -58,64 +58,67 @@ class FidelityCampaignTest {
     @Test
     void aWriteSpreadsAsPredicted() throws Exception {
         Config slow = ConfigReader.read("slow motion", SLOW_SETTINGS, Map.of());
-        hold("slow motion", slow, SLOW_MOTION, new Programme(60, 0, 30, 0, 0), Outlook::updateMillis);
+        hold("slow motion", slow, SLOW_MOTION, new ForecastPlan(60, 0, 30, 0, 0), ForecastResult::updateMillis);
     }
 
     @Test
     void aDeathIsKnownAsPredicted() throws Exception {
-        hold("flat", Config.DEFAULT, 1, new Programme(25, 20, 15, 20, 0), Outlook::deathMillis);
+        hold("flat", Config.DEFAULT, 1, new ForecastPlan(25, 20, 15, 20, 0), ForecastResult::deathMillis);
     }
 
     @Test
     void anotherLeaderActsAsPredicted() throws Exception {
         Config tree = Config.DEFAULT.with(new Config.Swarm("fidelity", Config.Topology.HIERARCHICAL));
-        hold("a group", tree, 1, new Programme(25, 20, 0, 0, 20), Outlook::leaderMillis);
+        hold("a group", tree, 1, new ForecastPlan(25, 20, 0, 0, 20), ForecastResult::leaderMillis);
     }
 
     /** Prints all figures of both swarms. One of the times must agree, and so must the traffic if it is counted. */
-    private void hold(String name, Config config, int slowness, Programme whole, Function<Outlook, List<Double>> time)
+    private void hold(
+            String name, Config config, int slowness, ForecastPlan whole, Function<ForecastResult, List<Double>> time)
             throws IOException, InterruptedException {
-        Programme programme = whole.fitting(AGENTS);
+        ForecastPlan programme = whole.fitting(AGENTS);
         Latency latency = new Latency.LogNormal(slowness * MEDIAN_NANOS, 4 * slowness * MEDIAN_NANOS);
-        Outlook real;
+        ForecastResult real;
         double late;
         try (RealSwarm swarm = new RealSwarm(config, AGENTS, latency, LOSS);
                 Lateness lateness = new Lateness()) {
             real = swarm.play(programme);
             late = lateness.p99();
         }
-        Prospect prospect = new Prospect(AGENTS, 1, AgentSettings.of(config), latency, latency, LOSS, 0);
-        Outlook simulated = Outlook.of(IntStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed -> Rehearsal.of(prospect, programme, seed, 1))
+        SwarmSpec prospect = new SwarmSpec(AGENTS, 1, AgentSettings.of(config), latency, latency, LOSS, 0);
+        ForecastResult simulated = ForecastResult.of(IntStream.rangeClosed(1, SEEDS)
+                .mapToObj(seed -> Forecaster.of(prospect, programme, seed, 1))
                 .toList());
-        print(name + ": a write is on all, ms", real, simulated, Outlook::updateMillis);
-        print(name + ": a death is known, ms", real, simulated, Outlook::deathMillis);
-        print(name + ": another leader acts, ms", real, simulated, Outlook::leaderMillis);
-        print(name + ": datagrams/s of an agent", real, simulated, Outlook::datagramsPerSecond);
-        print(name + ": bytes/s of an agent", real, simulated, Outlook::bytesPerSecond);
+        print(name + ": a write is on all, ms", real, simulated, ForecastResult::updateMillis);
+        print(name + ": a death is known, ms", real, simulated, ForecastResult::deathMillis);
+        print(name + ": another leader acts, ms", real, simulated, ForecastResult::leaderMillis);
+        print(name + ": datagrams/s of an agent", real, simulated, ForecastResult::datagramsPerSecond);
+        print(name + ": bytes/s of an agent", real, simulated, ForecastResult::bytesPerSecond);
         assumeTrue(
-                late < LATE_SHARE_MAX * Outlook.median(time.apply(real)),
+                late < LATE_SHARE_MAX * ForecastResult.median(time.apply(real)),
                 () -> "the machine is busy: one look in a hundred came " + late + " ms late");
         assertEquals(0, difference(real, simulated, time), TOLERANCE, "time");
         if (programme.idleSeconds() > 0) {
-            assertEquals(0, difference(real, simulated, Outlook::datagramsPerSecond), TOLERANCE, "datagrams");
-            assertEquals(0, difference(real, simulated, Outlook::bytesPerSecond), TOLERANCE, "bytes");
+            assertEquals(0, difference(real, simulated, ForecastResult::datagramsPerSecond), TOLERANCE, "datagrams");
+            assertEquals(0, difference(real, simulated, ForecastResult::bytesPerSecond), TOLERANCE, "bytes");
         }
     }
 
-    private static double difference(Outlook real, Outlook simulated, Function<Outlook, List<Double>> figure) {
-        return Outlook.median(figure.apply(simulated)) / Outlook.median(figure.apply(real)) - 1;
+    private static double difference(
+            ForecastResult real, ForecastResult simulated, Function<ForecastResult, List<Double>> figure) {
+        return ForecastResult.median(figure.apply(simulated)) / ForecastResult.median(figure.apply(real)) - 1;
     }
 
-    private static void print(String what, Outlook real, Outlook simulated, Function<Outlook, List<Double>> figure) {
+    private static void print(
+            String what, ForecastResult real, ForecastResult simulated, Function<ForecastResult, List<Double>> figure) {
         double difference = difference(real, simulated, figure);
         if (!Double.isNaN(difference)) {
             System.out.printf(
                     Locale.ROOT,
                     "%-40s real %8.1f  simulated %8.1f  %+.0f %%%n",
                     what,
-                    Outlook.median(figure.apply(real)),
-                    Outlook.median(figure.apply(simulated)),
+                    ForecastResult.median(figure.apply(real)),
+                    ForecastResult.median(figure.apply(simulated)),
                     100 * difference);
         }
     }

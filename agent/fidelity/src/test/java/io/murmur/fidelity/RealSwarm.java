@@ -13,8 +13,8 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.store.EphemeralStore;
 import io.murmur.sidecar.transport.EventLoops;
-import io.murmur.sim.forecast.Outlook;
-import io.murmur.sim.forecast.Programme;
+import io.murmur.sim.forecast.ForecastPlan;
+import io.murmur.sim.forecast.ForecastResult;
 import io.murmur.sim.network.Latency;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
@@ -92,7 +92,7 @@ final class RealSwarm implements AutoCloseable {
     }
 
     /** Plays a programme, and takes the times. */
-    Outlook play(Programme programme) {
+    ForecastResult play(ForecastPlan programme) {
         pause(programme.restSeconds());
         long datagrams = sightings.datagrams();
         long bytes = sightings.bytes();
@@ -101,7 +101,7 @@ final class RealSwarm implements AutoCloseable {
         double seconds = (System.nanoTime() - start) / (double) SECOND * nodes.size();
         double sent = (sightings.datagrams() - datagrams) / seconds;
         double length = (sightings.bytes() - bytes) / seconds;
-        return new Outlook(
+        return new ForecastResult(
                 repeat(programme.writes(), this::update),
                 repeat(programme.deaths(), this::death),
                 repeat(programme.successions(), this::succession),

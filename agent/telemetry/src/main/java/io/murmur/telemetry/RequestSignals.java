@@ -6,8 +6,8 @@ import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.telemetry.export.Pipeline;
-import io.murmur.telemetry.metric.Blanks;
-import io.murmur.telemetry.metric.Blanks.Blank;
+import io.murmur.telemetry.metric.EmptyHistograms;
+import io.murmur.telemetry.metric.EmptyHistograms.Blank;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
@@ -64,7 +64,7 @@ public final class RequestSignals {
     /** The signals of the API of one agent that tells all metrics. */
     public RequestSignals(
             OpenTelemetry openTelemetry, Telemetry telemetry, long agent, SpanPolicy own, FollowSettings following) {
-        this(openTelemetry, new Blanks(), MetricSet.ALL, telemetry, agent, own, following);
+        this(openTelemetry, new EmptyHistograms(), MetricSet.ALL, telemetry, agent, own, following);
     }
 
     /**
@@ -86,7 +86,7 @@ public final class RequestSignals {
 
     private RequestSignals(
             OpenTelemetry openTelemetry,
-            Blanks blanks,
+            EmptyHistograms blanks,
             MetricSet set,
             Telemetry telemetry,
             long agent,

@@ -10,12 +10,12 @@ import io.murmur.schema.MurmurSchema;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.ApplicationMetrics;
-import io.murmur.telemetry.metric.Blanks;
 import io.murmur.telemetry.metric.Buckets;
 import io.murmur.telemetry.metric.Cells;
 import io.murmur.telemetry.metric.Counters;
 import io.murmur.telemetry.metric.DecisionGauges;
 import io.murmur.telemetry.metric.Distributions;
+import io.murmur.telemetry.metric.EmptyHistograms;
 import io.murmur.telemetry.metric.Gauges;
 import io.murmur.telemetry.metric.Histograms;
 import io.murmur.telemetry.metric.Holdings;
@@ -122,7 +122,7 @@ public final class Telemetry implements AutoCloseable {
 
     /** The same, of a host that also continues traces of others. */
     public static Telemetry of(OpenTelemetry openTelemetry, SpanPolicy policy, FollowSettings following, long seed) {
-        return of(openTelemetry, new Blanks(), MetricSet.ALL, policy, following, seed);
+        return of(openTelemetry, new EmptyHistograms(), MetricSet.ALL, policy, following, seed);
     }
 
     /** Makes telemetry that tells a set of metrics, each from the start. */
@@ -133,7 +133,7 @@ public final class Telemetry implements AutoCloseable {
 
     private static Telemetry of(
             OpenTelemetry openTelemetry,
-            Blanks blanks,
+            EmptyHistograms blanks,
             MetricSet set,
             SpanPolicy policy,
             FollowSettings following,

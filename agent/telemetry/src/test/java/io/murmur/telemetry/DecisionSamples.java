@@ -6,8 +6,8 @@ import io.murmur.hierarchical.voting.chain.DecisionEvent;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.chain.DecisionView.Poll;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Nominee;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
 import io.murmur.hierarchical.voting.proof.BegunEpoch;
@@ -79,7 +79,7 @@ final class DecisionSamples {
                 .toList();
         Epoch epoch = Epoch.named(null, 0, Hash.ZERO, WeightRule.BALANCED, nominees, new Hasher());
         NavigableMap<Integer, BegunEpoch> epochs =
-                new TreeMap<>(Map.of(0, new BegunEpoch(new Founding(epoch, Bytes.NONE), null)));
+                new TreeMap<>(Map.of(0, new BegunEpoch(new SignedEpoch(epoch, Bytes.NONE), null)));
         return new DecisionView(epochs, 2, List.of(open), Map.of(), Map.of(), Map.of());
     }
 

@@ -4,10 +4,10 @@ import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.chain.Chain;
 import io.murmur.hierarchical.voting.chain.DecisionNames;
 import io.murmur.hierarchical.voting.chain.DecisionSettings;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.Certificate;
-import io.murmur.hierarchical.voting.voter.Voting;
+import io.murmur.hierarchical.voting.voter.Voter;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
@@ -15,18 +15,18 @@ import io.murmur.protocol.wire.Bytes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Checks the certificates that arrive as entries, and passes those that the {@link Chain} accepts on to the {@link Course}. */
+/** Checks the certificates that arrive as entries, and passes those that the {@link Chain} accepts on to the {@link ChainFollower}. */
 final class CertificateIntake {
 
     private final AgentContext local;
     private final SignatureCheck signatures;
-    private final Course course;
+    private final ChainFollower course;
     private final int unlinkedMax;
 
     /** Genuine certificates of ended epochs that wait for the block after them, by the hash of their block. */
     private final Map<Hash, Certificate> unlinked = new LinkedHashMap<>();
 
-    CertificateIntake(AgentContext local, DecisionSettings settings, SignatureCheck signatures, Course course) {
+    CertificateIntake(AgentContext local, DecisionSettings settings, SignatureCheck signatures, ChainFollower course) {
         this.local = local;
         this.signatures = signatures;
         this.course = course;
@@ -73,7 +73,7 @@ final class CertificateIntake {
     }
 
     private boolean isGenuine(Certificate certificate) {
-        Founding founding = course.epochs().of(certificate.block().epoch());
+        SignedEpoch founding = course.epochs().of(certificate.block().epoch());
         return founding != null
                 && certificate.isOf(founding.epoch(), signatures, local.tools().hasher());
     }
@@ -94,7 +94,7 @@ final class CertificateIntake {
         Certificate known = last != null && last.block().height() == block.height()
                 ? last
                 : block.height() >= chain.recent() ? chain.certificate(block.height()) : null;
-        Voting voting = course.voting();
+        Voter voting = course.voting();
         if (voting != null && known != null && !known.block().hash().equals(block.hash()) && isGenuine(certificate)) {
             course.notices().certificate(known, 1 + voting.self());
         }

@@ -3,6 +3,7 @@ package io.murmur.hierarchical.voting;
 import io.murmur.hierarchical.TimerKinds;
 import io.murmur.hierarchical.voting.chain.AuthorityStore;
 import io.murmur.hierarchical.voting.chain.Chain;
+import io.murmur.hierarchical.voting.chain.ChainPublisher;
 import io.murmur.hierarchical.voting.chain.DecisionEvent;
 import io.murmur.hierarchical.voting.chain.DecisionNames;
 import io.murmur.hierarchical.voting.chain.DecisionSettings;
@@ -10,7 +11,6 @@ import io.murmur.hierarchical.voting.chain.DecisionStore;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.chain.DroppedQuestions;
 import io.murmur.hierarchical.voting.chain.Epochs;
-import io.murmur.hierarchical.voting.chain.Notices;
 import io.murmur.hierarchical.voting.chain.OpenLists;
 import io.murmur.hierarchical.voting.chain.OpenQuestion;
 import io.murmur.hierarchical.voting.chain.Passports;
@@ -19,13 +19,13 @@ import io.murmur.hierarchical.voting.chain.Questions;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.hierarchical.voting.chain.VoterDirectory;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.OwnSignature;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.DecisionCodec;
 import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
 import io.murmur.hierarchical.voting.proof.Evidence;
-import io.murmur.hierarchical.voting.voter.Voting;
+import io.murmur.hierarchical.voting.voter.Voter;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.merkle.Hash;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An agent's part in the decisions of its swarm. It learns of voters, questions and certificates as entries. If it is a voter
- * itself, {@link Voting} does the rest.
+ * itself, {@link Voter} does the rest.
  *
  * <p>An agent that knows of no open question sets no timer and sends nothing.
  */
@@ -51,7 +51,7 @@ public final class Decisions {
     private final Hash identity;
     private final Questions questions;
     private final Passports passports;
-    private final Course course;
+    private final ChainFollower course;
     private final DroppedQuestions droppedQuestions;
     private final QuestionIntake questionIntake;
     private final CertificateIntake certificateIntake;
@@ -79,7 +79,8 @@ public final class Decisions {
         this.questions = new Questions(this::isUndecided, local::nowMillis);
         this.identity = VoterDirectory.identity(own.publicKey(), hasher());
         this.passports = new Passports(authority, signatures, hasher());
-        this.course = new Course(local, settings, own, signatures, this.store, questions, passports, this::lookAgain);
+        this.course =
+                new ChainFollower(local, settings, own, signatures, this.store, questions, passports, this::lookAgain);
         OpenLists lists = new OpenLists(local, settings, own.publicKey(), course.epochs());
         this.droppedQuestions = new DroppedQuestions(local, this.store);
         this.questionIntake = new QuestionIntake(local, course, questions, lists, droppedQuestions);
@@ -127,7 +128,7 @@ public final class Decisions {
     /** Takes a message of another voter. */
     public void receive(Bytes body, long sender, Reply reply) {
         Content content = DecisionCodec.read(body, hasher());
-        Voting voting = course.voting();
+        Voter voting = course.voting();
         if (content == null) {
             local.observe(new DecisionEvent.Refused(sender, DecisionEvent.Reason.MALFORMED));
         } else if (voting != null) {
@@ -137,9 +138,9 @@ public final class Decisions {
 
     /** Takes a timer of {@link TimerKinds#DECISIONS} or {@link TimerKinds#AGREEMENT}. */
     public void fire(long token) {
-        Voting voting = course.voting();
+        Voter voting = course.voting();
         Chain chain = course.chain();
-        if (token == Notices.TIMER) {
+        if (token == ChainPublisher.TIMER) {
             course.notices().fire();
         } else if (token == QuestionIntake.TIMER && chain != null) {
             questionIntake.fire(chain);
@@ -159,8 +160,8 @@ public final class Decisions {
     }
 
     private void settleVoting() {
-        Voting settled = null;
-        Voting voting = course.voting();
+        Voter settled = null;
+        Voter voting = course.voting();
         while (voting != null && !voting.equals(settled)) { // the end of one epoch is the beginning of the next
             voting.settle();
             settled = voting;
@@ -176,7 +177,7 @@ public final class Decisions {
             return;
         }
         String name = DecisionNames.of(entry);
-        Voting voting = course.voting();
+        Voter voting = course.voting();
         Chain chain = course.chain();
         if (name.startsWith(DecisionNames.QUESTION) && chain != null) {
             questionIntake.learntQuestion(entry, chain);
@@ -217,7 +218,7 @@ public final class Decisions {
     }
 
     private void learntEpoch(Entry entry) {
-        Founding found = Founding.read(Bytes.of(entry.value()), hasher());
+        SignedEpoch found = SignedEpoch.read(Bytes.of(entry.value()), hasher());
         if (found == null) {
             course.republisher().deleted(DecisionNames.of(entry));
             return;
@@ -227,7 +228,7 @@ public final class Decisions {
         Epochs epochs = course.epochs();
         boolean isNamed = now != null && now.successor().equals(epoch.hash());
         boolean isByAuthority = found.isBy(authority, signatures, hasher());
-        Founding sound = isByAuthority ? found : new Founding(epoch, Bytes.NONE);
+        SignedEpoch sound = isByAuthority ? found : new SignedEpoch(epoch, Bytes.NONE);
         if (isNamed || isByAuthority) {
             store.keepSoon(epochs.learn(sound));
         }
@@ -243,7 +244,7 @@ public final class Decisions {
 
     private void learntEvidence(Entry entry) {
         Evidence evidence = Evidence.read(Bytes.of(entry.value()), hasher());
-        Founding of = evidence == null ? null : course.epochs().of(evidence.epoch());
+        SignedEpoch of = evidence == null ? null : course.epochs().of(evidence.epoch());
         if (evidence == null || of == null || !evidence.proves(of.epoch(), signatures, hasher())) {
             return;
         }
@@ -265,7 +266,7 @@ public final class Decisions {
     /** Answers a question in this agent's name. It answers each question once. */
     public VoteOutcome vote(long nowNanos, Hash question, int choice) {
         local.now(nowNanos);
-        Voting voting = course.voting();
+        Voter voting = course.voting();
         if (voting == null) {
             return VoteOutcome.NOT_A_VOTER;
         }
@@ -316,7 +317,7 @@ public final class Decisions {
     /** Returns what this agent knows of questions and results. */
     public DecisionView view() {
         Chain chain = course.chain();
-        Voting voting = course.voting();
+        Voter voting = course.voting();
         return chain == null
                 ? DecisionView.NONE
                 : DecisionView.of(
@@ -325,7 +326,7 @@ public final class Decisions {
 
     /** Returns whether the agent has anything to do for decisions. If not, it sets no timer. */
     boolean isBusy() {
-        Voting voting = course.voting();
+        Voter voting = course.voting();
         return !course.notices().isDone() || (voting != null && voting.isBusy());
     }
 }

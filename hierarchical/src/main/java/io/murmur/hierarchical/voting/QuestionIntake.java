@@ -10,10 +10,10 @@ import io.murmur.hierarchical.voting.chain.OpenQuestion;
 import io.murmur.hierarchical.voting.chain.QuestionEntry;
 import io.murmur.hierarchical.voting.chain.QuestionOrigin;
 import io.murmur.hierarchical.voting.chain.Questions;
-import io.murmur.hierarchical.voting.epoch.Succession;
+import io.murmur.hierarchical.voting.epoch.Reweighting;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
 import io.murmur.hierarchical.voting.proof.Question;
-import io.murmur.hierarchical.voting.voter.Voting;
+import io.murmur.hierarchical.voting.voter.Voter;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.merkle.Hash;
@@ -46,7 +46,7 @@ final class QuestionIntake {
     private static final int ASK_BURST = 250;
 
     private final AgentContext local;
-    private final Course course;
+    private final ChainFollower course;
     private final Questions questions;
     private final OpenLists lists;
     private final DroppedQuestions dropped;
@@ -61,7 +61,8 @@ final class QuestionIntake {
 
     private record Deferred(Hash id, QuestionOrigin origin, long author, long endMillis) {}
 
-    QuestionIntake(AgentContext local, Course course, Questions questions, OpenLists lists, DroppedQuestions dropped) {
+    QuestionIntake(
+            AgentContext local, ChainFollower course, Questions questions, OpenLists lists, DroppedQuestions dropped) {
         this.local = local;
         this.course = course;
         this.questions = questions;
@@ -163,7 +164,7 @@ final class QuestionIntake {
             askedUntilNanos = Math.clamp(askedUntilNanos, nowNanos, nowNanos + (ASK_BURST - 1) * ASK_INTERVAL_NANOS)
                     + ASK_INTERVAL_NANOS;
         }
-        Voting voting = course.voting();
+        Voter voting = course.voting();
         if (voting != null) {
             voting.asked(open);
         }
@@ -221,7 +222,7 @@ final class QuestionIntake {
                 }
             } else if (!isOpen
                     && question.author == local.id()
-                    && question.endMillis < local.nowMillis() - Succession.DAY_MILLIS) {
+                    && question.endMillis < local.nowMillis() - Reweighting.DAY_MILLIS) {
                 local.write(each.getKey(), null); // its result is before the horizon, and only its author can delete it
             }
         }

@@ -15,15 +15,15 @@ import io.murmur.hierarchical.voting.agreement.Signed;
 import io.murmur.hierarchical.voting.agreement.Vote;
 import io.murmur.hierarchical.voting.agreement.VoterReport;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Nominee;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.Ballot;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.hierarchical.voting.proof.CertificateCheck;
 import io.murmur.hierarchical.voting.proof.DecisionCodec;
 import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
-import io.murmur.hierarchical.voting.proof.DecisionRecord;
+import io.murmur.hierarchical.voting.proof.DecisionProof;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.hierarchical.voting.proof.Evidence;
 import io.murmur.hierarchical.voting.proof.ProvenLie;
@@ -63,7 +63,7 @@ class ChangedBytesTest {
             keys.stream().map(key -> new Nominee(key.publicKey(), 1, "one")).toList(),
             hasher);
     private final EpochTrail trail =
-            new EpochTrail(new Founding(epoch, AUTHORITY.sign(Founding.subject(epoch, hasher))), List.of());
+            new EpochTrail(new SignedEpoch(epoch, AUTHORITY.sign(SignedEpoch.subject(epoch, hasher))), List.of());
     private final Question question = new Question("roll out v2", Question.YES_OR_NO, 1_000);
     private final Hash id = Question.id(KEY.toArray(), question.encode(), hasher);
     private final QuestionResult result = QuestionResult.of(id, new int[] {1, 1, 1, 2}, epoch.voterSet(), false);
@@ -149,7 +149,7 @@ class ChangedBytesTest {
                 .mapToObj(voter -> vote(voter, 0, Phase.PRECOMMIT, block(5)))
                 .toList();
         Bytes good =
-                new DecisionRecord(trail, KEY, question.encode(), new Certificate(block(5), 0, precommits)).encode();
+                new DecisionProof(trail, KEY, question.encode(), new Certificate(block(5), 0, precommits)).encode();
         CertificateCheck check = new CertificateCheck(TestKey::isBy, hasher);
         assertInstanceOf(CertificateCheck.Finding.Accepted.class, check.check(good, AUTHORITY.publicKey()));
         for (int change = 0; change < CHANGES; change++) {

@@ -21,11 +21,11 @@ import io.murmur.hierarchical.voting.chain.VoteOutcome;
 import io.murmur.hierarchical.voting.chain.VoterDirectory;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Nominee;
 import io.murmur.hierarchical.voting.epoch.OwnSignature;
 import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.Ballot;
 import io.murmur.hierarchical.voting.proof.DecisionCodec;
@@ -112,7 +112,7 @@ final class DecidingSwarm {
         Epoch next =
                 Epoch.named(before, swarm.nowNanos() / Swarm.MILLI, Hash.ZERO, WeightRule.BALANCED, nominees, hasher);
         epoch = next;
-        Founding founding = new Founding(next, sign(authority, Founding.subject(next, hasher)));
+        SignedEpoch founding = new SignedEpoch(next, sign(authority, SignedEpoch.subject(next, hasher)));
         int teller =
                 IntStream.range(0, swarm.size()).filter(swarm::runs).findFirst().orElseThrow();
         write(teller, DecisionNames.epoch(next), founding.encode());
@@ -163,7 +163,7 @@ final class DecidingSwarm {
 
     /** Returns the number of the epoch that an agent is in, or -1. */
     int epoch(int index) {
-        Founding founding = decisions(index).view().founding();
+        SignedEpoch founding = decisions(index).view().founding();
         return founding == null ? -1 : founding.epoch().number();
     }
 

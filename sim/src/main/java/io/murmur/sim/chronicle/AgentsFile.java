@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a row for each agent: what it sent and received, when updates reached it, and what became of it. */
-public final class AgentsFile implements Scribe {
+public final class AgentsFile implements RunListener {
     private static final String COLUMNS = "seed,agent,region,group,state,crashes,datagrams_sent,bytes_sent,"
             + "datagrams_received,bytes_received,updates,least_ms,mean_ms,most_ms";
     /** Up to so many updates have a column each. */

@@ -6,7 +6,7 @@ import java.math.RoundingMode;
 import java.nio.file.Path;
 
 /** Writes the curve of each update: how many agents held it at which time. */
-public final class CurveFile implements Scribe {
+public final class CurveFile implements RunListener {
     private static final String COLUMNS = "seed,update,rounds,ms,holders,agents";
     private static final int ROUND_DIGITS = 4;
 

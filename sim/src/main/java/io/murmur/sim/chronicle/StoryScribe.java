@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what a report tells of each run. */
-public final class StoryScribe implements Scribe, DatagramSink {
+public final class StoryScribe implements RunListener, DatagramSink {
     /** The most curves of a run. The first updates have one. */
     private static final int CURVES_MAX = 200;
     /** The memory for who told whom, in agents times updates. One update has it in any swarm. */

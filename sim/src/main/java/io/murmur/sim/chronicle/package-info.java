@@ -1,6 +1,6 @@
 /**
- * What a run did in detail. {@link io.murmur.sim.chronicle.Chronicle} follows it, and each
- * {@link io.murmur.sim.chronicle.Scribe} writes a file or a page of it.
+ * What a run did in detail. {@link io.murmur.sim.chronicle.RunRecorder} follows it, and each
+ * {@link io.murmur.sim.chronicle.RunListener} writes a file or a page of it.
  */
 @NullMarked
 package io.murmur.sim.chronicle;

@@ -1,9 +1,9 @@
 package io.murmur.sim.cli;
 
-import io.murmur.sim.forecast.Outlook;
-import io.murmur.sim.forecast.Programme;
-import io.murmur.sim.forecast.Prospect;
-import io.murmur.sim.forecast.Rehearsal;
+import io.murmur.sim.forecast.ForecastPlan;
+import io.murmur.sim.forecast.ForecastResult;
+import io.murmur.sim.forecast.Forecaster;
+import io.murmur.sim.forecast.SwarmSpec;
 import io.murmur.sim.report.ForecastReport;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Simulates some swarms, and tells once how they did: after the last run, or when the user interrupts. */
 final class ForecastRun {
-    private final Map<String, Prospect> swarms;
+    private final Map<String, SwarmSpec> swarms;
     private final ForecastReport report;
     private final int runs;
     private final @Nullable Path json;
     private final PrintWriter out;
-    private final Map<String, List<Outlook>> found = new LinkedHashMap<>();
+    private final Map<String, List<ForecastResult>> found = new LinkedHashMap<>();
     private boolean told;
 
     /**
@@ -32,7 +32,7 @@ final class ForecastRun {
      * @param runs of each swarm
      * @param json where to write the report, too; null for nowhere
      */
-    ForecastRun(Map<String, Prospect> swarms, ForecastReport report, int runs, @Nullable Path json, PrintWriter out) {
+    ForecastRun(Map<String, SwarmSpec> swarms, ForecastReport report, int runs, @Nullable Path json, PrintWriter out) {
         this.swarms = swarms;
         this.report = report;
         this.runs = runs;
@@ -45,9 +45,9 @@ final class ForecastRun {
         Thread interrupted = new Thread(this::interrupted);
         Runtime.getRuntime().addShutdownHook(interrupted);
         try {
-            for (Map.Entry<String, Prospect> each : swarms.entrySet()) {
+            for (Map.Entry<String, SwarmSpec> each : swarms.entrySet()) {
                 for (int run = 0; run < runs; run++) {
-                    add(each.getKey(), Rehearsal.of(each.getValue(), Programme.USUAL, seed + run, threads));
+                    add(each.getKey(), Forecaster.of(each.getValue(), ForecastPlan.USUAL, seed + run, threads));
                 }
             }
             tell();
@@ -58,7 +58,7 @@ final class ForecastRun {
         }
     }
 
-    synchronized void add(String name, Outlook outlook) {
+    synchronized void add(String name, ForecastResult outlook) {
         found.computeIfAbsent(name, first -> new ArrayList<>()).add(outlook);
     }
 
@@ -81,9 +81,9 @@ final class ForecastRun {
         }
         told = true;
         swarms.forEach((name, prospect) -> {
-            List<Outlook> outlooks = found.get(name);
+            List<ForecastResult> outlooks = found.get(name);
             if (outlooks != null) {
-                report.add(name, prospect, Outlook.of(outlooks));
+                report.add(name, prospect, ForecastResult.of(outlooks));
             }
         });
         report.print(out);

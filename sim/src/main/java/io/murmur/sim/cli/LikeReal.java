@@ -1,13 +1,13 @@
 package io.murmur.sim.cli;
 
 import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.ConfigException;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.ProtocolSettings;
 import io.murmur.config.Setting;
-import io.murmur.config.Span;
 import io.murmur.sim.forecast.AgentSettings;
-import io.murmur.sim.forecast.Prospect;
+import io.murmur.sim.forecast.SwarmSpec;
 import io.murmur.sim.network.Latency;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -82,7 +82,7 @@ final class LikeReal {
     }
 
     /** Returns the swarm, with these values in place of those of the command. */
-    Prospect prospect(Map<String, String> changed) {
+    SwarmSpec prospect(Map<String, String> changed) {
         Map<String, String> wanted = new LinkedHashMap<>(given);
         changed.forEach((name, value) -> wanted.put(ALIASES.getOrDefault(name, name), value));
         int agents = whole(wanted, "agents", 2, AGENTS_MAX);
@@ -93,7 +93,7 @@ final class LikeReal {
                         + (config.hierarchical() ? "hierarchical" : "flat"));
             }
         }
-        return new Prospect(
+        return new SwarmSpec(
                 agents,
                 whole(wanted, "zones", 1, agents),
                 AgentSettings.of(config),
@@ -149,7 +149,7 @@ final class LikeReal {
     private Latency latency(Map<String, String> wanted, String option) {
         String text = String.valueOf(wanted.get(option));
         try {
-            long median = Span.parse(text).nanos();
+            long median = ConfigDuration.parse(text).nanos();
             return new Latency.LogNormal(median, Math.multiplyExact(P99_TIMES, median));
         } catch (IllegalArgumentException | ArithmeticException mistake) {
             throw swarm.wrong(option + " " + text + " is no time such as 500us or 2ms", mistake);

@@ -1,10 +1,10 @@
 package io.murmur.sim.cli;
 
 import io.murmur.sim.chronicle.AgentsFile;
-import io.murmur.sim.chronicle.Chronicle;
 import io.murmur.sim.chronicle.CurveFile;
+import io.murmur.sim.chronicle.RunListener;
+import io.murmur.sim.chronicle.RunRecorder;
 import io.murmur.sim.chronicle.RunStory;
-import io.murmur.sim.chronicle.Scribe;
 import io.murmur.sim.chronicle.StoryScribe;
 import io.murmur.sim.live.LivePage;
 import io.murmur.sim.report.HtmlReport;
@@ -58,7 +58,7 @@ final class RecordOptions implements AutoCloseable {
     @Nullable
     Integer live;
 
-    private final List<Scribe> scribes = new ArrayList<>();
+    private final List<RunListener> scribes = new ArrayList<>();
     private final Deque<RunStory> stories = new ArrayDeque<>();
     private @Nullable HtmlReport page;
     private @Nullable LivePage livePage;
@@ -111,7 +111,7 @@ final class RecordOptions implements AutoCloseable {
 
     /** Returns what follows the next run. */
     Chronicler next(Scenario scenario) {
-        return scribes.isEmpty() ? Chronicler.NONE : new Chronicle(scribes, scenario);
+        return scribes.isEmpty() ? Chronicler.NONE : new RunRecorder(scribes, scenario);
     }
 
     /** Takes the result of the run that has just ended. */
@@ -130,7 +130,7 @@ final class RecordOptions implements AutoCloseable {
 
     @Override
     public void close() {
-        scribes.forEach(Scribe::close);
+        scribes.forEach(RunListener::close);
         if (livePage != null) {
             livePage.close();
         }

@@ -1,6 +1,6 @@
 package io.murmur.sim.cli;
 
-import io.murmur.sim.run.Keeper;
+import io.murmur.sim.run.Checkpointer;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.SavedRun;
 import io.murmur.sim.scenario.Scenario;
@@ -143,7 +143,7 @@ final class SnapshotOptions {
         return new Options(run.head().seed(), asked.threads(), run.head().shardSize(), asked.end());
     }
 
-    Keeper keeper() {
-        return new Keeper(save, VERSION, saveAt == null ? -1 : saveAt);
+    Checkpointer keeper() {
+        return new Checkpointer(save, VERSION, saveAt == null ? -1 : saveAt);
     }
 }

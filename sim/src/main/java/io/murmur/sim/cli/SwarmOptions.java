@@ -3,8 +3,8 @@ package io.murmur.sim.cli;
 import io.murmur.protocol.gossip.GossipSettings;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.report.Bar;
+import io.murmur.sim.run.Checkpointer;
 import io.murmur.sim.run.Chronicler;
-import io.murmur.sim.run.Keeper;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Result;
@@ -285,11 +285,11 @@ final class SwarmOptions {
 
     /** Runs a scenario. Shows a progress bar on a terminal. */
     Result play(Scenario planned, Options options, Witness witness, Chronicler chronicler) {
-        return play(planned, options, witness, chronicler, Keeper.none());
+        return play(planned, options, witness, chronicler, Checkpointer.none());
     }
 
     /** Runs a scenario in the same way, and saves the swarm. */
-    Result play(Scenario planned, Options options, Witness witness, Chronicler chronicler, Keeper keeper) {
+    Result play(Scenario planned, Options options, Witness witness, Chronicler chronicler, Checkpointer keeper) {
         Scenario chosen = drawn(planned, options.seed());
         return shown(progress -> Simulation.play(chosen, options, progress, witness, chronicler, keeper));
     }

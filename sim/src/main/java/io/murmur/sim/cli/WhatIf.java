@@ -1,6 +1,6 @@
 package io.murmur.sim.cli;
 
-import io.murmur.sim.forecast.Prospect;
+import io.murmur.sim.forecast.SwarmSpec;
 import io.murmur.sim.report.ForecastReport;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -45,7 +45,7 @@ record WhatIf(
             return new SweepRun(swarm, asked, real, agents, runs, json, out, err).play();
         }
         if (real != null && source != null) {
-            Prospect now = real.prospect(Map.of());
+            SwarmSpec now = real.prospect(Map.of());
             if (seen != null && agents == null && now.agents() > AGENTS_QUICK) {
                 throw swarm.wrong("--like " + source + ": a swarm of " + now.agents()
                         + " agents takes long to simulate; say --agents " + now.agents() + " if you want that");
@@ -65,8 +65,8 @@ record WhatIf(
     }
 
     /** Returns the swarm of a running agent, and what may become of it. */
-    private static Map<String, Prospect> questions(Prospect now) {
-        Map<String, Prospect> questions = new LinkedHashMap<>();
+    private static Map<String, SwarmSpec> questions(SwarmSpec now) {
+        Map<String, SwarmSpec> questions = new LinkedHashMap<>();
         questions.put("today", now);
         if (now.agents() * TIMES <= AGENTS_QUICK) {
             questions.put("10 x agents", now.withAgents(TIMES * now.agents()));
@@ -80,7 +80,7 @@ record WhatIf(
         return questions;
     }
 
-    private void forecast(String source, Map<String, Prospect> swarms, PrintWriter out) throws IOException {
+    private void forecast(String source, Map<String, SwarmSpec> swarms, PrintWriter out) throws IOException {
         long seed = swarm.seed == null ? 1 : swarm.seed;
         List<String> leftOut = swarms.values().iterator().next().settings().leftOut();
         ForecastReport report = new ForecastReport(source, seed, runs, leftOut);

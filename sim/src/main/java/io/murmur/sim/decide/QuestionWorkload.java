@@ -3,7 +3,7 @@ package io.murmur.sim.decide;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.chain.VoteOutcome;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.merkle.Hash;
@@ -91,7 +91,7 @@ final class QuestionWorkload {
     /** Returns whether an agent that has no room is a voter, and voters have asked only a few of the open questions. */
     private boolean isCrowdedOut(DecidingAgent author) {
         DecisionView view = author.decisions().view();
-        Founding now = view.founding();
+        SignedEpoch now = view.founding();
         if (now == null || view.self() < 0 || author.isForked()) {
             return false;
         }

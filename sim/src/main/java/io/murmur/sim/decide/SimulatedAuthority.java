@@ -1,8 +1,8 @@
 package io.murmur.sim.decide;
 
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Nominee;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
@@ -31,8 +31,9 @@ final class SimulatedAuthority {
         Epoch next = Epoch.named(
                 before, swarm.nowNanos() / Timeline.MILLI, seed, WeightRule.BALANCED, nominees, swarm.hasher());
         last = next;
-        Bytes signature = swarm.signatures().of(DecisionsSwarm.AUTHORITY).sign(Founding.subject(next, swarm.hasher()));
-        Founding founding = new Founding(next, signature);
+        Bytes signature =
+                swarm.signatures().of(DecisionsSwarm.AUTHORITY).sign(SignedEpoch.subject(next, swarm.hasher()));
+        SignedEpoch founding = new SignedEpoch(next, signature);
         swarm.time().retry(Timeline.SECOND, () -> {
             boolean hasBegun = swarm.checked().anyMatch(agent -> naming(agent) >= next.naming());
             if (!hasBegun) {
@@ -45,7 +46,7 @@ final class SimulatedAuthority {
         });
     }
 
-    private void publish(DecidingAgent through, Founding founding) {
+    private void publish(DecidingAgent through, SignedEpoch founding) {
         byte[] key = through.decisions().epochKey(founding.epoch());
         through.input(
                 agent -> agent.put(swarm.nowNanos(), key, founding.encode().toArray(), Scope.SWARM));
@@ -57,7 +58,7 @@ final class SimulatedAuthority {
     }
 
     private static int naming(DecidingAgent agent) {
-        Founding founding = agent.decisions().view().founding();
+        SignedEpoch founding = agent.decisions().view().founding();
         return founding == null ? -1 : founding.epoch().naming();
     }
 }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.murmur.sim.chronicle.Scribe;
+import io.murmur.sim.chronicle.RunListener;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -58,7 +58,7 @@ public final class LivePage implements AutoCloseable {
     }
 
     /** Returns what must follow the runs. */
-    public Scribe scribe() {
+    public RunListener scribe() {
         return picture;
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.sim.live;
 
 import io.murmur.protocol.agent.Agent;
-import io.murmur.sim.chronicle.Scribe;
+import io.murmur.sim.chronicle.RunListener;
 import io.murmur.sim.chronicle.WrittenUpdate;
 import io.murmur.sim.engine.Swarm;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A pixel for each agent of the run that goes on. It follows one update. When all live agents hold it, the next one that
  * is written takes its place. Threads that look at the picture may see a pixel a little late.
  */
-final class LivePicture implements Scribe {
+final class LivePicture implements RunListener {
     static final byte ABSENT = 0;
     static final byte LACKS = 1;
     static final byte HOLDS = 2;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.murmur.sim.forecast.Outlook;
-import io.murmur.sim.forecast.Prospect;
+import io.murmur.sim.forecast.ForecastResult;
+import io.murmur.sim.forecast.SwarmSpec;
 import io.murmur.telemetry.vocabulary.Build;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -32,7 +32,7 @@ public final class ForecastReport {
     private int finishedRuns = -1;
 
     /** One swarm. */
-    private record Column(String name, Prospect prospect, Outlook outlook) {}
+    private record Column(String name, SwarmSpec prospect, ForecastResult outlook) {}
 
     /**
      * Makes a report without swarms.
@@ -54,7 +54,7 @@ public final class ForecastReport {
     }
 
     /** Adds a swarm. */
-    public void add(String name, Prospect prospect, Outlook outlook) {
+    public void add(String name, SwarmSpec prospect, ForecastResult outlook) {
         columns.add(new Column(name, prospect, outlook));
     }
 
@@ -94,7 +94,7 @@ public final class ForecastReport {
         row(
                 out,
                 "bytes a second of an agent",
-                column -> whole(Outlook.median(column.outlook().bytesPerSecond())));
+                column -> whole(ForecastResult.median(column.outlook().bytesPerSecond())));
         out.println();
         out.println("Times are medians.");
         columns.stream().skip(1).forEach(column -> out.println(words(column, columns.getFirst())));
@@ -112,13 +112,15 @@ public final class ForecastReport {
                                 column.prospect().writesPerSecond())
                         : String.format(
                                 Locale.ROOT, "%,d agents", column.prospect().agents()),
-                times(column, first, Outlook::updateMillis, "as long"),
-                times(column, first, Outlook::deathMillis, "the time"),
-                times(column, first, Outlook::datagramsPerSecond, "as much"));
+                times(column, first, ForecastResult::updateMillis, "as long"),
+                times(column, first, ForecastResult::deathMillis, "the time"),
+                times(column, first, ForecastResult::datagramsPerSecond, "as much"));
     }
 
-    private static String times(Column column, Column first, Function<Outlook, List<Double>> figure, String what) {
-        double ratio = Outlook.median(figure.apply(column.outlook())) / Outlook.median(figure.apply(first.outlook()));
+    private static String times(
+            Column column, Column first, Function<ForecastResult, List<Double>> figure, String what) {
+        double ratio = ForecastResult.median(figure.apply(column.outlook()))
+                / ForecastResult.median(figure.apply(first.outlook()));
         if (Double.isNaN(ratio)) {
             return "a time that was not measured";
         }
@@ -141,14 +143,14 @@ public final class ForecastReport {
     }
 
     private static String number(List<Double> values) {
-        return String.format(Locale.ROOT, "%.2f", Outlook.median(values));
+        return String.format(Locale.ROOT, "%.2f", ForecastResult.median(values));
     }
 
     private static String time(List<Double> millis) {
         if (millis.isEmpty()) {
             return "";
         }
-        double median = Outlook.median(millis);
+        double median = ForecastResult.median(millis);
         return Double.isInfinite(median)
                 ? "never"
                 : median < SECOND_MILLIS

@@ -30,7 +30,7 @@ final class FaultInjector {
     private final NetworkFaults network;
     private final HostileTraffic traffic;
     private final Seeded seeded;
-    private final Ailments ailments;
+    private final TransientFaults ailments;
     private final Set<Integer> crashed = new LinkedHashSet<>();
     private final Set<Integer> leaving = new LinkedHashSet<>();
     private final Set<Integer> gone = new LinkedHashSet<>();
@@ -51,7 +51,7 @@ final class FaultInjector {
         this.network = new NetworkFaults(scenario, swarm, choice, targets);
         this.traffic = new HostileTraffic(swarm);
         this.seeded = new Seeded(swarm, choice);
-        this.ailments = new Ailments(swarm);
+        this.ailments = new TransientFaults(swarm);
         this.joined = scenario.agents();
         for (int index = 0; swarm.age() > 0 && index < swarm.places(); index++) { // it stopped in an earlier scenario
             if (swarm.agent(index) != null && !swarm.running(index)) {

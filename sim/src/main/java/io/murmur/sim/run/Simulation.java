@@ -98,7 +98,7 @@ public final class Simulation {
     }
 
     /** Runs a scenario as {@link #play(Scenario, Options, Progress)} does, and saves it. */
-    public static Result play(Scenario scenario, Options options, Progress progress, Keeper keeper) {
+    public static Result play(Scenario scenario, Options options, Progress progress, Checkpointer keeper) {
         Witness witness = Witness.silent((first, count) -> EventSink.none());
         return play(scenario, options, progress, witness, Chronicler.NONE, keeper);
     }
@@ -121,7 +121,7 @@ public final class Simulation {
     /** Runs a scenario as {@link #play(Scenario, Options, Progress, Witness)} does, and has it followed closely. */
     public static Result play(
             Scenario scenario, Options options, Progress progress, Witness witness, Chronicler chronicler) {
-        return play(scenario, options, progress, witness, chronicler, Keeper.none());
+        return play(scenario, options, progress, witness, chronicler, Checkpointer.none());
     }
 
     /** Runs a scenario as {@link #play(Scenario, Options, Progress, Witness, Chronicler)} does, and saves it. */
@@ -131,7 +131,7 @@ public final class Simulation {
             Progress progress,
             Witness witness,
             Chronicler chronicler,
-            Keeper keeper) {
+            Checkpointer keeper) {
         long startNanos = System.nanoTime();
         long heap = heap();
         Plan plan = plan(scenario, options);
@@ -155,7 +155,7 @@ public final class Simulation {
      * @param next what happens from now on, or null for the rest of the run's own scenario
      */
     public static Result resume(
-            SavedRun saved, @Nullable Scenario next, Options options, Progress progress, Keeper keeper) {
+            SavedRun saved, @Nullable Scenario next, Options options, Progress progress, Checkpointer keeper) {
         long startNanos = System.nanoTime();
         long heap = heap();
         Witness witness = Witness.silent((first, count) -> EventSink.none());
@@ -235,7 +235,7 @@ public final class Simulation {
         return runtime.totalMemory() - runtime.freeMemory();
     }
 
-    private void run(Progress progress, Keeper keeper) {
+    private void run(Progress progress, Checkpointer keeper) {
         while (!settled && swarm.rounds() < scenario.roundsMax()) {
             keeper.look(this, swarm.rounds(), false);
             round();

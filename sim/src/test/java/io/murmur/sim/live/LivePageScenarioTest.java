@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.murmur.sim.chronicle.Chronicle;
+import io.murmur.sim.chronicle.RunRecorder;
 import io.murmur.sim.engine.TimingKind;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
@@ -79,7 +79,7 @@ class LivePageScenarioTest {
 
     private static void play(LivePage page, int agents, long seed) {
         Scenario update = Scenario.update(agents, 3, TimingKind.LOCKSTEP, 0);
-        Chronicle chronicle = new Chronicle(List.of(page.scribe()), update);
+        RunRecorder chronicle = new RunRecorder(List.of(page.scribe()), update);
         Simulation.play(
                 update,
                 new Options(seed, 2, 0),

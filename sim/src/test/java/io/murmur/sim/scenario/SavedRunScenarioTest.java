@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sim.engine.TimingKind;
-import io.murmur.sim.run.Keeper;
+import io.murmur.sim.run.Checkpointer;
 import io.murmur.sim.run.Options;
 import io.murmur.sim.run.Progress;
 import io.murmur.sim.run.Result;
@@ -56,12 +56,15 @@ class SavedRunScenarioTest {
         Path file = folder.resolve(name);
         int middle = 1 + scenario.calmFrom() / 2;
         Result whole = Simulation.play(
-                scenario, new Options(scenario.seed(), 1, 64), Progress.UNSEEN, new Keeper(file, VERSION, middle));
+                scenario,
+                new Options(scenario.seed(), 1, 64),
+                Progress.UNSEEN,
+                new Checkpointer(file, VERSION, middle));
         SavedRun saved = SavedRun.open(file, VERSION);
         assertEquals(middle, saved.head().round());
         int threads = scenario.timing() == TimingKind.LOCKSTEP ? 2 : 1; // they would meet thousands of times a second
         Result rest = Simulation.resume(
-                saved, null, new Options(scenario.seed(), threads, 64), Progress.UNSEEN, Keeper.none());
+                saved, null, new Options(scenario.seed(), threads, 64), Progress.UNSEEN, Checkpointer.none());
         assertTrue(whole.elapsedRounds() > middle, "nothing was left to do");
         assertEquals(whole.runHash(), rest.runHash());
         assertEquals(whole.updates(), rest.updates());

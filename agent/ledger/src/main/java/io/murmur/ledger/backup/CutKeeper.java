@@ -5,7 +5,7 @@ import io.murmur.ledger.link.AdminReply;
 import io.murmur.ledger.link.AdminRequest;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.raft.ShardReplica;
-import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.ShardCut;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ final class CutKeeper {
     private static final int CUTS_MAX = 8;
 
     /** An entry without commands. A shard takes its repetitions for retries, and so keeps one receipt for all. */
-    private static final Parcel NOTHING = new Parcel(0, 0, List.of(), List.of());
+    private static final CommandBatch NOTHING = new CommandBatch(0, 0, List.of(), List.of());
 
     private record Kept(ShardCut cut, boolean records, long term, CompletableFuture<Boolean> hold, long usedNanos) {
         Kept used(ShardCut next) {

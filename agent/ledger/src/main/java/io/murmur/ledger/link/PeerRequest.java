@@ -2,7 +2,7 @@ package io.murmur.ledger.link;
 
 import io.murmur.ledger.api.LedgerSettings;
 import io.murmur.ledger.format.RecordFormat;
-import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.CommandBatch;
 
 /**
  * What one agent asks another.
@@ -16,7 +16,7 @@ public record PeerRequest(String to, String ledger, int shard, Body body) {
     public sealed interface Body {}
 
     /** Asks a leader to apply commands. */
-    public record Submit(Parcel parcel) implements Body {}
+    public record Submit(CommandBatch parcel) implements Body {}
 
     /** Asks a leader for changes. It waits a second at most for the first. */
     public record Follow(String prefix, long after) implements Body {}

@@ -20,7 +20,7 @@ final class AdminDesk implements AdminLinks.Agents {
     private final NodeContext node;
     private final Charter charter;
     private final List<ReplicaSlot> slots;
-    private final PeerDesk desk;
+    private final PeerRequestHandler desk;
     private final LedgerAdmin admin;
     private final List<ReplicaAdmin> replicas;
 
@@ -28,7 +28,7 @@ final class AdminDesk implements AdminLinks.Agents {
             NodeContext node,
             Charter charter,
             List<ReplicaSlot> slots,
-            PeerDesk desk,
+            PeerRequestHandler desk,
             ShardLanes lanes,
             ShardRoutes routes) {
         this.node = node;
@@ -44,7 +44,7 @@ final class AdminDesk implements AdminLinks.Agents {
         desk.administer(replicas);
     }
 
-    void start(Chores chores) {
+    void start(PeriodicTasks chores) {
         for (ReplicaSlot slot : slots) {
             ReplicaAdmin replica = replicas.get(slot.shard());
             chores.repeat("erasing deleted values", slot.shard(), LedgerTrouble.Cause.STORAGE, 250, replica::erase);

@@ -31,7 +31,7 @@ final class JoinedLedger {
     private final ShardLanes lanes;
     private final AdminDesk adminDesk;
 
-    JoinedLedger(NodeContext node, RaftHost host, Charter charter, PeerDesk desk) {
+    JoinedLedger(NodeContext node, RaftHost host, Charter charter, PeerRequestHandler desk) {
         this.node = node;
         this.host = host;
         this.charter = charter;
@@ -46,7 +46,7 @@ final class JoinedLedger {
         adminDesk = new AdminDesk(node, charter, slots, desk, lanes, finder);
     }
 
-    void start(Chores chores) {
+    void start(PeriodicTasks chores) {
         LedgerTrouble.Cause degraded = LedgerTrouble.Cause.DEGRADED;
         chores.repeat("ending late requests", -1, degraded, 50, lanes::expire);
         chores.repeat("reconnecting", -1, degraded, 2000, this::keepConnected);

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class LedgerNode implements AutoCloseable {
     private final NodeContext node;
     private final LedgerFounding founding;
-    private final PeerDesk desk;
+    private final PeerRequestHandler desk;
     private final RaftHost host;
-    private final Chores chores;
+    private final PeriodicTasks chores;
     private final KeyFollower keys;
     private volatile @Nullable JoinedLedger joined;
     private volatile String awaited = "this agent has just started";
@@ -49,10 +49,10 @@ public final class LedgerNode implements AutoCloseable {
                 new TroubleBoard(swarm::observe),
                 swarm::observe);
         founding = new LedgerFounding(node);
-        desk = new PeerDesk(node, founding);
+        desk = new PeerRequestHandler(node, founding);
         host = new RaftHost(settings, file.self(), tls, PeerLinks.service(desk::answer));
         keys = new KeyFollower(node, host, tls);
-        chores = new Chores(node.troubles());
+        chores = new PeriodicTasks(node.troubles());
     }
 
     /**

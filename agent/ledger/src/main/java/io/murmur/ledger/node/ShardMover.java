@@ -11,7 +11,7 @@ import io.murmur.ledger.raft.RaftHost;
 import io.murmur.ledger.raft.ShardGroup;
 import io.murmur.ledger.raft.ShardReplica;
 import io.murmur.ledger.raft.ShardSeat;
-import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.CommandBatch;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -155,7 +155,7 @@ final class ShardMover {
     private Optional<ShardSeat> confirm(ShardReplica replica, List<LedgerPeer> members) {
         ShardGroup group = replica.group();
         long term = group.term();
-        boolean committed = replica.submit(new Parcel(sender, ++sequence, List.of(), List.of()))
+        boolean committed = replica.submit(new CommandBatch(sender, ++sequence, List.of(), List.of()))
                 .orTimeout(5, TimeUnit.SECONDS)
                 .handle((reply, _) -> reply instanceof PeerReply.Answered)
                 .join();

@@ -2,8 +2,8 @@ package io.murmur.ledger.raft;
 
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.LogBatch;
-import io.murmur.ledger.state.Parcel;
 import io.murmur.ledger.state.ShardAnswer;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -31,7 +31,7 @@ final class BatchProposer {
     private static final int BATCH_BYTES = 1 << 20;
     private static final int QUEUE_BYTES_MAX = 32 << 20;
 
-    private record Offered(Parcel parcel, int weight, CompletableFuture<PeerReply> reply) {}
+    private record Offered(CommandBatch parcel, int weight, CompletableFuture<PeerReply> reply) {}
 
     private final RaftServer.Division division;
     private final ShardMachine machine;
@@ -50,7 +50,7 @@ final class BatchProposer {
         this.events = events;
     }
 
-    CompletableFuture<PeerReply> offer(Parcel parcel) {
+    CompletableFuture<PeerReply> offer(CommandBatch parcel) {
         Offered offered = new Offered(parcel, parcel.weight(), new CompletableFuture<>());
         synchronized (this) {
             if (queuedBytes > QUEUE_BYTES_MAX) {

@@ -6,8 +6,8 @@ import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.state.ChangeFeed;
+import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.KeyTree;
-import io.murmur.ledger.state.Parcel;
 import io.murmur.ledger.state.ShardSizes;
 import io.murmur.ledger.state.ShardState;
 import java.io.IOException;
@@ -60,7 +60,7 @@ public final class ShardReplica {
         return group;
     }
 
-    public CompletableFuture<PeerReply> submit(Parcel parcel) {
+    public CompletableFuture<PeerReply> submit(CommandBatch parcel) {
         return proposer.offer(parcel);
     }
 

@@ -3,7 +3,7 @@ package io.murmur.ledger.request;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
-import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.ShardAnswer;
 import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.ShardState;
@@ -145,7 +145,7 @@ final class ShardLane {
         }
     }
 
-    private Parcel pack(long number, List<Waiting> taken) {
+    private CommandBatch pack(long number, List<Waiting> taken) {
         List<ShardCommand> commands = new ArrayList<>(taken.size());
         List<String> traces = new ArrayList<>();
         for (Waiting waiting : taken) {
@@ -154,11 +154,11 @@ final class ShardLane {
                 traces.add(waiting.terms.trace());
             }
         }
-        return new Parcel(sender, number, commands, traces);
+        return new CommandBatch(sender, number, commands, traces);
     }
 
     /** Each lost attempt gives the next more time, so that a slow leader is heard at last. */
-    private void send(Parcel parcel, List<Waiting> taken, int lost) {
+    private void send(CommandBatch parcel, List<Waiting> taken, int lost) {
         Duration timeout = attempt.multipliedBy(1L + Math.min(lost, 4));
         var _ = routes.send(shard, new PeerRequest.Submit(parcel), timeout).whenComplete((reply, failure) -> {
             if (reply instanceof PeerReply.Answered(List<ShardAnswer> answers)) {
@@ -183,7 +183,7 @@ final class ShardLane {
         sent = List.of();
     }
 
-    private void repeat(Parcel parcel, List<Waiting> taken, int lost) {
+    private void repeat(CommandBatch parcel, List<Waiting> taken, int lost) {
         if (taken.stream().allMatch(this::isOver)) {
             taken.forEach(waiting -> giveUp(waiting, true));
             sendNext();

@@ -11,7 +11,7 @@ import java.util.List;
  * @param term the term in which the leader read its clock
  * @param stampMillis the leader's monotonic clock; only differences within a term have a meaning
  */
-public record LogBatch(long id, long term, long stampMillis, List<Parcel> parcels) {
+public record LogBatch(long id, long term, long stampMillis, List<CommandBatch> parcels) {
     public static final RecordFormat<LogBatch> FORMAT = new RecordFormat<>(LogBatch.class);
 
     public List<String> traces() {

@@ -21,7 +21,7 @@ final class Receipts {
 
     private final LinkedHashMap<Long, Receipt> oldestFirst = new LinkedHashMap<>();
 
-    List<ShardAnswer> once(Parcel parcel, long nowMillis, Function<Parcel, List<ShardAnswer>> apply) {
+    List<ShardAnswer> once(CommandBatch parcel, long nowMillis, Function<CommandBatch, List<ShardAnswer>> apply) {
         while (!oldestFirst.isEmpty()
                 && nowMillis
                                 - requireNonNull(oldestFirst.firstEntry())

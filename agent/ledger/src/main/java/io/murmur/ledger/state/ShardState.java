@@ -55,13 +55,13 @@ public final class ShardState {
         clock = clock.after(batch, term);
         sessions.expire(clock.nowMillis());
         List<List<ShardAnswer>> answers = new ArrayList<>(batch.parcels().size());
-        for (Parcel parcel : batch.parcels()) {
+        for (CommandBatch parcel : batch.parcels()) {
             answers.add(receipts.once(parcel, clock.nowMillis(), this::answerAll));
         }
         return answers;
     }
 
-    private List<ShardAnswer> answerAll(Parcel parcel) {
+    private List<ShardAnswer> answerAll(CommandBatch parcel) {
         List<ShardAnswer> answers = new ArrayList<>(parcel.commands().size());
         long weight = 0;
         for (ShardCommand command : parcel.commands()) {

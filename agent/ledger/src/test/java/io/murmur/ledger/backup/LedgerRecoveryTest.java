@@ -8,8 +8,8 @@ import io.murmur.ledger.format.FramedFiles;
 import io.murmur.ledger.node.LedgerCluster;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.LogBatch;
-import io.murmur.ledger.state.Parcel;
 import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.SnapshotPiece;
 import io.murmur.ledger.state.SteppedShard;
@@ -125,7 +125,7 @@ class LedgerRecoveryTest {
         File file = folder(shard, "current").resolve("log_inprogress_0").toFile();
         try (var out = new SegmentedRaftLogOutputStream(file, false, 4096, 4096, ByteBuffer.allocateDirect(4096))) {
             for (int index = 0; index < commands.length; index++) {
-                Parcel parcel = new Parcel(0, index + 1, List.of(commands[index]), List.of());
+                CommandBatch parcel = new CommandBatch(0, index + 1, List.of(commands[index]), List.of());
                 byte[] batch = LogBatch.FORMAT.encode(new LogBatch(index, 1, 0, List.of(parcel)));
                 out.write(LogEntryProto.newBuilder()
                         .setTerm(1)

@@ -11,8 +11,8 @@ import io.murmur.ledger.format.FramedFiles;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.AgentCard;
+import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.LogBatch;
-import io.murmur.ledger.state.Parcel;
 import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.SnapshotPiece;
 import java.io.IOException;
@@ -36,7 +36,7 @@ class LedgerFormatTest {
             -1,
             2,
             300,
-            List.of(new Parcel(
+            List.of(new CommandBatch(
                     4,
                     5,
                     List.of(new ShardCommand.Run(List.of(new LedgerStep.Put("k", LedgerCluster.text("v"))))),

@@ -7,7 +7,7 @@ import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
-import io.murmur.ledger.state.Parcel;
+import io.murmur.ledger.state.CommandBatch;
 import io.murmur.ledger.state.RestoreStep;
 import io.murmur.ledger.state.ShardCommand;
 import io.murmur.ledger.state.SteppedShard;
@@ -27,7 +27,7 @@ class ShardLaneTest {
     private static final ShardCommand ADD = new ShardCommand.Run(List.of(new LedgerStep.Add("n", 1)));
     private static final Duration LONG = Duration.ofMinutes(1);
 
-    private record Network(Function<Parcel, CompletableFuture<PeerReply>> carry) implements ShardRoutes {
+    private record Network(Function<CommandBatch, CompletableFuture<PeerReply>> carry) implements ShardRoutes {
         @Override
         public CompletableFuture<PeerReply> send(int shard, PeerRequest.Body request, Duration timeout) {
             return carry.apply(((PeerRequest.Submit) request).parcel());

@@ -69,7 +69,8 @@ class ShardRestoreTest {
 
     @Test
     void aRetryAfterAnErasureIsNotAppliedAgain() {
-        Parcel parcel = new Parcel(9, 1, List.of(new ShardCommand.Run(List.of(new LedgerStep.Add("n", 1)))), List.of());
+        CommandBatch parcel =
+                new CommandBatch(9, 1, List.of(new ShardCommand.Run(List.of(new LedgerStep.Add("n", 1)))), List.of());
         shard.apply(parcel);
         shard.state.forget(shard.state.position(), shard.state.nowMillis());
 

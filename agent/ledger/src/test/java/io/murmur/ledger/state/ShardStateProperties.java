@@ -26,9 +26,9 @@ class ShardStateProperties {
         Random random = new Random(seed);
         ShardState plain = new ShardState(List.of(), 600, List.of());
         ShardState shaken = new ShardState(List.of(), 600, List.of());
-        List<Parcel> sent = new ArrayList<>();
+        List<CommandBatch> sent = new ArrayList<>();
         for (int i = 0; i < 150; i++) {
-            Parcel parcel = new Parcel(random.nextInt(3), i, List.of(command(random, plain, i)), List.of());
+            CommandBatch parcel = new CommandBatch(random.nextInt(3), i, List.of(command(random, plain, i)), List.of());
             sent.add(parcel);
             long term = 1L + i / 50;
             var expected = plain.apply(new LogBatch(i, term, 100L * i, List.of(parcel)), term)

@@ -21,10 +21,11 @@ public final class SteppedShard {
     }
 
     public ShardAnswer apply(ShardCommand command) {
-        return apply(new Parcel(0, ++sequence, List.of(command), List.of())).getFirst();
+        return apply(new CommandBatch(0, ++sequence, List.of(command), List.of()))
+                .getFirst();
     }
 
-    public synchronized List<ShardAnswer> apply(Parcel parcel) {
+    public synchronized List<ShardAnswer> apply(CommandBatch parcel) {
         return state.apply(new LogBatch(0, term, millis, List.of(parcel)), term).getFirst();
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.bench;
 
 import io.murmur.config.ConfigReader;
-import io.murmur.config.ServiceKnobs;
+import io.murmur.config.ServiceConfig;
 import io.murmur.config.ServiceSpec;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
@@ -34,7 +34,7 @@ final class DnsRace {
 
     /** @param places of each service; there are as many services as an agent has room for */
     DnsRace(int places) throws IOException {
-        for (int i = 0; i < ServiceKnobs.SERVICES_MAX / places * places; i++) {
+        for (int i = 0; i < ServiceConfig.SERVICES_MAX / places * places; i++) {
             wanted.computeIfAbsent("web-" + i / places, _ -> new TreeSet<>()).add("127.0.1." + (i + 1));
         }
     }

@@ -3,9 +3,9 @@ package io.murmur.sidecar.bench;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
-import io.murmur.config.Span;
-import io.murmur.config.TelemetryKnobs;
+import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.state.Scope;
@@ -82,7 +82,7 @@ final class Stall {
                 : List.of(new HostPort(
                         "127.0.0.1", before.getFirst().node().self().address().port()));
         HostPort any = new HostPort("127.0.0.1", 0);
-        return base.with(new Config.Agent("agent-" + before.size(), any, "", seeds, Span.parse("100ms")))
+        return base.with(new Config.Agent("agent-" + before.size(), any, "", seeds, ConfigDuration.parse("100ms")))
                 .with(new Config.Security(
                         List.of(), "", Config.Signatures.NONE, base.security().sendersMax()))
                 .with(new Config.Api(
@@ -94,7 +94,8 @@ final class Stall {
                         base.api().watchHistory(),
                         base.api().watchersMax(),
                         base.api().heartbeat()))
-                .with(new TelemetryKnobs(receiver.endpoint(), Span.parse("5s"), prometheus, "", SPAN_SHARE, 1, 10, 8));
+                .with(new TelemetryConfig(
+                        receiver.endpoint(), ConfigDuration.parse("5s"), prometheus, "", SPAN_SHARE, 1, 10, 8));
     }
 
     private void turn(List<Sidecar> swarm, String name, int lasting) throws InterruptedException {

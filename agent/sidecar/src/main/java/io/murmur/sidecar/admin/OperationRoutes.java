@@ -12,12 +12,12 @@ import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.admin.OperationDocuments.KeysDocument;
 import io.murmur.sidecar.admin.OperationDocuments.ReloadDocument;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.transport.Addresses;
@@ -96,7 +96,7 @@ public record OperationRoutes(Node node, Operations operations, String version) 
                         .refuses(NOT_FOUND, CUT, BUSY));
     }
 
-    private ApiResponse reload() throws Refused {
+    private ApiResponse reload() throws ApiException {
         try {
             return ApiResponse.json(200, ReloadDocument.of(operations.reload().now()));
         } catch (OperationException e) {
@@ -110,7 +110,7 @@ public record OperationRoutes(Node node, Operations operations, String version) 
         void make(int number) throws OperationException;
     }
 
-    private ApiResponse keys(ApiRequest request, Change change) throws Refused {
+    private ApiResponse keys(ApiRequest request, Change change) throws ApiException {
         int number = number(new String(request.key(), StandardCharsets.UTF_8));
         return keys(() -> {
             change.make(number);
@@ -118,7 +118,7 @@ public record OperationRoutes(Node node, Operations operations, String version) 
         });
     }
 
-    private ApiResponse keys(Step step) throws Refused {
+    private ApiResponse keys(Step step) throws ApiException {
         try {
             Integer changed = step.take();
             return ApiResponse.json(
@@ -128,15 +128,15 @@ public record OperationRoutes(Node node, Operations operations, String version) 
         }
     }
 
-    private static int number(String text) throws Refused {
+    private static int number(String text) throws ApiException {
         if (text.length() != 4 || !text.chars().allMatch(HexFormat::isHexDigit)) {
-            throw new Refused(
+            throw new ApiException(
                     Problem.notFound("the number of a key has four hexadecimal digits, not \"" + text + "\""));
         }
         return HexFormat.fromHexDigits(text);
     }
 
-    private static Refused refused(OperationException why) {
+    private static ApiException refused(OperationException why) {
         ProblemKind kind = switch (why.reason()) {
             case CONFIGURATION -> CONFIGURATION;
             case KEY_FILE -> KEY_FILE;
@@ -144,6 +144,6 @@ public record OperationRoutes(Node node, Operations operations, String version) 
             case BUSY -> BUSY;
             case CUT -> CUT;
         };
-        return new Refused(Problem.of(kind, String.valueOf(why.getMessage())));
+        return new ApiException(Problem.of(kind, String.valueOf(why.getMessage())));
     }
 }

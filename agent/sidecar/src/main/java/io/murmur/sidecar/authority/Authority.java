@@ -1,11 +1,11 @@
 package io.murmur.sidecar.authority;
 
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Nominee;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.Revocation;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.CertificateCheck;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
@@ -63,8 +63,8 @@ public final class Authority {
     }
 
     /** Returns an epoch with this authority's word for it. */
-    public Founding sign(Epoch epoch) {
-        return new Founding(epoch, key.sign(Founding.subject(epoch, hasher)));
+    public SignedEpoch sign(Epoch epoch) {
+        return new SignedEpoch(epoch, key.sign(SignedEpoch.subject(epoch, hasher)));
     }
 
     /** Returns whether a way to an epoch begins with one that this authority signed, and each step was decided. */
@@ -85,7 +85,7 @@ public final class Authority {
     }
 
     /** Returns whether this authority signed an epoch. */
-    public boolean hasSigned(Founding founding) {
+    public boolean hasSigned(SignedEpoch founding) {
         return founding.isBy(key.publicKey(), signatures, hasher);
     }
 
@@ -95,7 +95,7 @@ public final class Authority {
      * @param rule how their weights follow from their stake and what they do
      * @param before the epoch that it comes after; null for the first
      */
-    public Founding found(List<Passport> passports, WeightRule rule, @Nullable Epoch before) {
+    public SignedEpoch found(List<Passport> passports, WeightRule rule, @Nullable Epoch before) {
         byte[] seed = new byte[Hash.BYTES];
         random.nextBytes(seed);
         List<Nominee> nominees = passports.stream()

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.authority;
 
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.Revocation;
-import io.murmur.hierarchical.voting.proof.DecisionRecord;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
+import io.murmur.hierarchical.voting.proof.DecisionProof;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.hierarchical.voting.proof.ProvenLie;
 import io.murmur.protocol.merkle.Hasher;
@@ -71,15 +71,18 @@ public final class SwarmFile<T> {
             (bytes, hasher) -> Revocation.read(bytes));
 
     /** The first voters of a swarm. */
-    public static final SwarmFile<Founding> FOUNDING = new SwarmFile<>(
-            "FOUNDING", "The first voters of a swarm, signed by its authority.", Founding::encode, Founding::read);
+    public static final SwarmFile<SignedEpoch> FOUNDING = new SwarmFile<>(
+            "FOUNDING",
+            "The first voters of a swarm, signed by its authority.",
+            SignedEpoch::encode,
+            SignedEpoch::read);
 
     /** The answer to a question, with what proves it. */
-    public static final SwarmFile<DecisionRecord> CERTIFICATE = new SwarmFile<>(
+    public static final SwarmFile<DecisionProof> CERTIFICATE = new SwarmFile<>(
             "CERTIFICATE",
             "A decision of a swarm. To check it: murmur verify FILE --authority authority.pub",
-            DecisionRecord::encode,
-            DecisionRecord::read);
+            DecisionProof::encode,
+            DecisionProof::read);
 
     /** How the present voters came to vote. */
     public static final SwarmFile<EpochTrail> VOTERS = new SwarmFile<>(

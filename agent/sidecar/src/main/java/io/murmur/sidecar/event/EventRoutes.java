@@ -34,12 +34,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inbox tells which events are for this agent
  */
-public record EventRoutes(Posting posting, Asking asking, EventInbox inbox, Watches watches) implements Feature {
+public record EventRoutes(EventRequests posting, QueryRequests asking, EventInbox inbox, Watches watches)
+        implements Feature {
     private static final Parameter NAME = Parameter.query("name", "Only events with this name.");
 
     public static EventRoutes of(Node node, Entries entries, Counts counts, Watches watches, TagRule tags) {
-        Posting posting = new Posting(node, entries);
-        return new EventRoutes(posting, new Asking(node, posting, counts, tags), tags.inbox(node), watches);
+        EventRequests posting = new EventRequests(node, entries);
+        return new EventRoutes(posting, new QueryRequests(node, posting, counts, tags), tags.inbox(node), watches);
     }
 
     @Override
@@ -56,7 +57,7 @@ public record EventRoutes(Posting posting, Asking asking, EventInbox inbox, Watc
                         .does(
                                 "Asks the agents that run, and gathers their answers. The body is what is sent with it, up to"
                                         + " 512 bytes.")
-                        .takes(TagRoutes.ZONE, TagRoutes.WHERE, Asking.WITHIN)
+                        .takes(TagRoutes.ZONE, TagRoutes.WHERE, QueryRequests.WITHIN)
                         .readsBytes()
                         .tells(QueryDocument.class)
                         .refuses(WRITING)

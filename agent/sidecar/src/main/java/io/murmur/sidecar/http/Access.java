@@ -1,8 +1,8 @@
 package io.murmur.sidecar.http;
 
 import io.murmur.config.Config;
+import io.murmur.sidecar.access.AuditLog;
 import io.murmur.sidecar.access.Caller;
-import io.murmur.sidecar.access.ChangeLog;
 import io.murmur.sidecar.access.ServerCertificate;
 import io.murmur.sidecar.health.Troubles;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
  * @param changes the record of requests that change something; null if there is none
  */
 record Access(
-        @Nullable TokenDoor door,
+        @Nullable TokenAuthenticator door,
         @Nullable ServerCertificate certificate,
-        @Nullable ChangeLog changes) implements AutoCloseable {
+        @Nullable AuditLog changes) implements AutoCloseable {
     static final Access OPEN = new Access(null, null, null);
 
     /** @throws IllegalArgumentException if a file that the configuration names has a fault */
     static Access of(Config.Api api, Troubles troubles) {
         return new Access(
-                api.tokens().isEmpty() ? null : new TokenDoor(api.tokens(), troubles),
+                api.tokens().isEmpty() ? null : new TokenAuthenticator(api.tokens(), troubles),
                 api.certificate().isEmpty()
                         ? null
                         : ServerCertificate.of(api.certificate(), api.privateKey(), troubles, InstantSource.system()),
                 api.audit().isEmpty()
                         ? null
-                        : new ChangeLog(api.audit(), api.auditSize().bytes(), api.auditFiles(), troubles));
+                        : new AuditLog(api.audit(), api.auditSize().bytes(), api.auditFiles(), troubles));
     }
 
     /** Returns the access by a Unix socket, whose file says which users it is for. */

@@ -48,7 +48,7 @@ public final class ApiRequest {
         this.route = route;
     }
 
-    static ApiRequest of(Caller caller, FullHttpRequest request, Target target, Creation creation) throws Refused {
+    static ApiRequest of(Caller caller, FullHttpRequest request, Target target, Creation creation) throws ApiException {
         byte[] body = ByteBufUtil.getBytes(request.content());
         return new ApiRequest(
                 caller,
@@ -61,14 +61,14 @@ public final class ApiRequest {
                 null);
     }
 
-    private static Map<String, List<String>> parameters(@Nullable String query) throws Refused {
+    private static Map<String, List<String>> parameters(@Nullable String query) throws ApiException {
         if (query == null) {
             return Map.of();
         }
         try {
             return new QueryStringDecoder(query, StandardCharsets.UTF_8, false, PARAMETERS_MAX, true).parameters();
         } catch (IllegalArgumentException e) {
-            throw new Refused(Problem.badRequest("the address makes no sense"));
+            throw new ApiException(Problem.badRequest("the address makes no sense"));
         }
     }
 
@@ -82,13 +82,13 @@ public final class ApiRequest {
     }
 
     /** Throws if the caller has less than this role. */
-    void check(AccessRole needed) throws Refused {
+    void check(AccessRole needed) throws ApiException {
         if (caller.role().includes(needed)) {
             return;
         }
-        throw new Refused(
+        throw new ApiException(
                 caller.role() == AccessRole.ANYBODY
-                        ? TokenDoor.refusal(header(HttpHeaderNames.AUTHORIZATION))
+                        ? TokenAuthenticator.refusal(header(HttpHeaderNames.AUTHORIZATION))
                         : Problem.of(
                                 ProblemKind.ROLE,
                                 "it needs the role " + needed.word() + ", and " + caller.name() + " has "
@@ -129,7 +129,7 @@ public final class ApiRequest {
     }
 
     /** Throws if there is an unknown parameter, because a misspelt one must not be ignored. */
-    void allow(List<Parameter> known) throws Refused {
+    void allow(List<Parameter> known) throws ApiException {
         List<String> names = known.stream()
                 .filter(parameter -> !parameter.header())
                 .map(Parameter::name)
@@ -137,7 +137,8 @@ public final class ApiRequest {
         for (String given : parameters.keySet()) {
             if (!names.contains(given)) {
                 String allowed = names.isEmpty() ? "none" : String.join(", ", names);
-                throw new Refused(Problem.badRequest("unknown parameter \"" + given + "\", known are: " + allowed));
+                throw new ApiException(
+                        Problem.badRequest("unknown parameter \"" + given + "\", known are: " + allowed));
             }
         }
     }
@@ -162,7 +163,7 @@ public final class ApiRequest {
     }
 
     /** Returns a number. Throws if it is out of the parameter's range. */
-    public int number(Parameter parameter) throws Refused {
+    public int number(Parameter parameter) throws ApiException {
         try {
             int number = Integer.parseInt(String.valueOf(text(parameter)));
             if (parameter.values() instanceof Parameter.Range(int min, int max) && number >= min && number <= max) {
@@ -175,7 +176,7 @@ public final class ApiRequest {
     }
 
     /** Returns one of the parameter's words. Throws if it is another one. */
-    public String choice(Parameter parameter) throws Refused {
+    public String choice(Parameter parameter) throws ApiException {
         String text = String.valueOf(text(parameter));
         if (parameter.values() instanceof Parameter.Choice(List<String> words) && words.contains(text)) {
             return text;
@@ -184,19 +185,19 @@ public final class ApiRequest {
     }
 
     /** Returns the scope of the request, which is the whole swarm by default. */
-    public Scope scope() throws Refused {
+    public Scope scope() throws ApiException {
         return Scope.valueOf(choice(Parameter.SCOPE).toUpperCase(Locale.ROOT));
     }
 
     /** Decodes what stands in the path for the name in braces. A slash in it needs no escape. */
-    public byte[] key() throws Refused {
+    public byte[] key() throws ApiException {
         int begins = route == null ? 0 : route.prefix().length();
         int suffix =
                 route == null || begins == path.length() ? 0 : route.suffix().length();
         return percentDecoded(path.substring(begins, path.length() - suffix));
     }
 
-    private static byte[] percentDecoded(String text) throws Refused {
+    private static byte[] percentDecoded(String text) throws ApiException {
         byte[] raw = text.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream out = new ByteArrayOutputStream(raw.length);
         for (int i = 0; i < raw.length; i++) {
@@ -208,7 +209,8 @@ public final class ApiRequest {
             int high = whole ? Character.digit(raw[i + 1], 16) : -1;
             int low = whole ? Character.digit(raw[i + 2], 16) : -1;
             if (high < 0 || low < 0) {
-                throw new Refused(Problem.badRequest("a % in the path must be followed by two hexadecimal digits"));
+                throw new ApiException(
+                        Problem.badRequest("a % in the path must be followed by two hexadecimal digits"));
             }
             out.write(high << 4 | low);
             i += 2;

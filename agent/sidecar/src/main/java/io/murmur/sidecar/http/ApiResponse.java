@@ -82,7 +82,7 @@ public final class ApiResponse {
     public static ApiResponse problem(Problem problem) {
         ApiResponse response = new ApiResponse(problem.status(), PROBLEM, Json.bytes(problem), null);
         if (problem.status() == 401 || problem.type().equals(ProblemKind.ROLE.type())) {
-            return response.with("WWW-Authenticate", TokenDoor.challenge(problem));
+            return response.with("WWW-Authenticate", TokenAuthenticator.challenge(problem));
         }
         return switch (problem.status()) {
             case 415 -> response.with("Accept-Encoding", "identity");

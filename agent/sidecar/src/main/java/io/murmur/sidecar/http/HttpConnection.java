@@ -76,7 +76,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             Caller caller = service.access().caller(http.headers());
             ApiRequest request = ApiRequest.of(caller, http, target, tracing.creation());
             service.answering().execute(request, () -> answer(context, request, turn));
-        } catch (Refused e) {
+        } catch (ApiException e) {
             write(context, ApiResponse.problem(e.problem()), turn);
         } catch (RejectedExecutionException e) {
             var _ = context.close();
@@ -84,9 +84,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     /** Refuses a request that comes without TLS although the API has a certificate. */
-    private void refusePlain(ChannelHandlerContext context) throws Refused {
+    private void refusePlain(ChannelHandlerContext context) throws ApiException {
         if (service.access().certificate() != null && context.pipeline().get(SslHandler.class) == null) {
-            throw new Refused(Problem.of(ProblemKind.PLAIN, "ask by https://"));
+            throw new ApiException(Problem.of(ProblemKind.PLAIN, "ask by https://"));
         }
     }
 
@@ -99,7 +99,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             failed(request, e);
         }
         try {
-            ChangeRecord.add(service.access().changes(), context.channel(), request, answer[0]);
+            AuditRecord.add(service.access().changes(), context.channel(), request, answer[0]);
         } catch (RuntimeException e) {
             failed(request, e);
         } finally {
@@ -176,7 +176,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private void watch(ChannelHandlerContext context, ApiResponse answer, Stream stream, Turn turn) {
         try {
             service.watchers().add(context.channel());
-        } catch (Refused e) {
+        } catch (ApiException e) {
             write(context, ApiResponse.problem(e.problem()), turn);
             return;
         }

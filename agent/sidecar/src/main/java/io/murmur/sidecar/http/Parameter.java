@@ -122,7 +122,7 @@ public record Parameter(
     }
 
     /** Makes the refusal of a value that is not allowed. */
-    public Refused refused() {
-        return new Refused(Problem.badRequest(name + " must be " + values));
+    public ApiException refused() {
+        return new ApiException(Problem.badRequest(name + " must be " + values));
     }
 }

@@ -45,20 +45,20 @@ final class RequestGuard {
     }
 
     /** Throws if the request must not be answered. */
-    void check(FullHttpRequest request, Target target) throws Refused {
+    void check(FullHttpRequest request, Target target) throws ApiException {
         if (request.decoderResult().isFailure()) {
-            throw new Refused(unread(request));
+            throw new ApiException(unread(request));
         }
         HttpVersion version = request.protocolVersion();
         if (version.majorVersion() != 1) {
-            throw new Refused(Problem.of(ProblemKind.VERSION, "not " + version));
+            throw new ApiException(Problem.of(ProblemKind.VERSION, "not " + version));
         }
         HttpHeaders headers = request.headers();
         checkHost(headers, version, target);
         checkOrigin(request, target);
         boolean whole = target.path().equals("*") && request.method().name().equals("OPTIONS");
         if (!whole && !target.path().startsWith("/")) {
-            throw new Refused(Problem.badRequest("the address makes no sense"));
+            throw new ApiException(Problem.badRequest("the address makes no sense"));
         }
         checkBody(headers);
     }
@@ -71,21 +71,21 @@ final class RequestGuard {
                 Problem.of(ProblemKind.HEADER_SIZE, "up to " + Listener.LINE_BYTES_MAX + " bytes");
             case TooLongHttpContentException _ -> Problem.of(ProblemKind.BODY_SIZE, "up to " + bodyBytesMax + " bytes");
             case RequestAssembler.StrangerException _ ->
-                TokenDoor.refusal(request.headers().get(HttpHeaderNames.AUTHORIZATION));
+                TokenAuthenticator.refusal(request.headers().get(HttpHeaderNames.AUTHORIZATION));
             case BodyBudget.CrowdedException _ -> Problem.of(ProblemKind.BODIES, "try again a little later");
             default -> Problem.badRequest("this is not HTTP");
         };
     }
 
-    private void checkHost(HttpHeaders headers, HttpVersion version, Target target) throws Refused {
+    private void checkHost(HttpHeaders headers, HttpVersion version, Target target) throws ApiException {
         List<String> hosts = headers.getAll(HttpHeaderNames.HOST);
         if (hosts.size() > 1 || (hosts.isEmpty() && version.minorVersion() > 0)) {
-            throw new Refused(Problem.badRequest("a request has one Host header"));
+            throw new ApiException(Problem.badRequest("a request has one Host header"));
         }
         String host = target.host() != null ? target.host() : hosts.isEmpty() ? "localhost" : hosts.getFirst();
         Matcher parts = HOST.matcher(host);
         if (!parts.matches() || !(known(plain(parts.group(1))) || (anyName() && !fromBrowser(headers)))) {
-            throw new Refused(Problem.of(
+            throw new ApiException(Problem.of(
                     ProblemKind.HOST,
                     "ask by an address or as localhost, or add \"" + host + "\" without its port to api.hosts"));
         }
@@ -117,7 +117,7 @@ final class RequestGuard {
      * Refuses pages of other sites. The agent's own page may read, and write if it sends a token. A link may lead from anywhere to
      * that page, because the site with the link learns nothing of it.
      */
-    private static void checkOrigin(FullHttpRequest request, Target target) throws Refused {
+    private static void checkOrigin(FullHttpRequest request, Target target) throws ApiException {
         HttpHeaders headers = request.headers();
         boolean reads =
                 request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
@@ -127,10 +127,10 @@ final class RequestGuard {
         boolean own = site.equals("none") || site.equals("same-origin") || follows;
         String origin = headers.get(HttpHeaderNames.ORIGIN);
         if (!own || (origin != null && !isSelf(origin, headers))) {
-            throw new Refused(Problem.of(ProblemKind.ORIGIN, "not for pages of other sites"));
+            throw new ApiException(Problem.of(ProblemKind.ORIGIN, "not for pages of other sites"));
         }
         if (origin != null && !reads && !headers.contains(HttpHeaderNames.AUTHORIZATION)) {
-            throw new Refused(Problem.of(ProblemKind.ORIGIN, "a page changes nothing without a token"));
+            throw new ApiException(Problem.of(ProblemKind.ORIGIN, "a page changes nothing without a token"));
         }
     }
 
@@ -140,13 +140,13 @@ final class RequestGuard {
         return origin.equalsIgnoreCase("http://" + host) || origin.equalsIgnoreCase("https://" + host);
     }
 
-    private static void checkBody(HttpHeaders headers) throws Refused {
+    private static void checkBody(HttpHeaders headers) throws ApiException {
         String coding = headers.get(HttpHeaderNames.CONTENT_ENCODING, "identity");
         if (!coding.equalsIgnoreCase("identity")) {
-            throw new Refused(Problem.of(ProblemKind.CODING, "not with the coding " + coding));
+            throw new ApiException(Problem.of(ProblemKind.CODING, "not with the coding " + coding));
         }
         if (headers.contains(HttpHeaderNames.CONTENT_RANGE)) {
-            throw new Refused(Problem.badRequest("a value is written whole, without Content-Range"));
+            throw new ApiException(Problem.badRequest("a value is written whole, without Content-Range"));
         }
     }
 }

@@ -39,7 +39,7 @@ public record Route(
     /** Answers a request. Runs on a virtual thread, so it may take a while. */
     @FunctionalInterface
     public interface Handler {
-        ApiResponse answer(ApiRequest request) throws Refused;
+        ApiResponse answer(ApiRequest request) throws ApiException;
     }
 
     /**

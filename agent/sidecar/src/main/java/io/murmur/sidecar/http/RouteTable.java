@@ -39,12 +39,12 @@ final class RouteTable {
     ApiResponse answer(ApiRequest request) {
         try {
             return route(request);
-        } catch (Refused e) {
+        } catch (ApiException e) {
             return ApiResponse.problem(e.problem());
         }
     }
 
-    private ApiResponse route(ApiRequest request) throws Refused {
+    private ApiResponse route(ApiRequest request) throws ApiException {
         String path = request.path();
         List<Route> found = path.equals("*") ? routes : to(path);
         String method = request.method().equals("HEAD") ? "GET" : request.method();
@@ -60,7 +60,7 @@ final class RouteTable {
         }
         request.check(AccessRole.READ);
         if (found.isEmpty()) {
-            throw new Refused(Problem.notFound("no such path: " + path));
+            throw new ApiException(Problem.notFound("no such path: " + path));
         }
         if (request.method().equals("OPTIONS")) {
             return ApiResponse.nothing().with("Allow", methods(found));
@@ -70,11 +70,11 @@ final class RouteTable {
         return ApiResponse.problem(problem).with("Allow", allowed);
     }
 
-    private static ApiResponse answer(Route route, ApiRequest request) throws Refused {
+    private static ApiResponse answer(Route route, ApiRequest request) throws ApiException {
         request.allow(route.parameters());
         try {
             return route.handler().answer(request.by(route));
-        } catch (Refused e) {
+        } catch (ApiException e) {
             assert route.mayRefuse(e.problem()) : route.method() + " " + route.path() + " does not say " + e.problem();
             throw e;
         }

@@ -42,7 +42,7 @@ final class SwarmPage {
     }
 
     /** Answers a request for the page. Returns null if the request is for something else. */
-    static @Nullable ApiResponse answer(ApiRequest request) throws Refused {
+    static @Nullable ApiResponse answer(ApiRequest request) throws ApiException {
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
         if (!reads) {
             return null;

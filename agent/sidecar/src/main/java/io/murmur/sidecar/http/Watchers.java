@@ -16,10 +16,10 @@ final class Watchers {
     }
 
     /** Counts a connection until it ends. Throws if there are too many. */
-    void add(Channel connection) throws Refused {
+    void add(Channel connection) throws ApiException {
         if (now.incrementAndGet() > max) {
             now.decrementAndGet();
-            throw new Refused(Problem.of(ProblemKind.WATCHERS, "up to " + max));
+            throw new ApiException(Problem.of(ProblemKind.WATCHERS, "up to " + max));
         }
         connections.add(connection);
         var _ = connection.closeFuture().addListener(closed -> {

@@ -11,11 +11,11 @@ import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.kv.BatchDocuments.ChangesDocument;
 import io.murmur.sidecar.kv.BatchDocuments.DeletedDocument;
@@ -62,7 +62,7 @@ final class BatchRequests {
                         .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER));
     }
 
-    private ApiResponse write(ApiRequest request) throws Refused {
+    private ApiResponse write(ApiRequest request) throws ApiException {
         List<EntryDocument> written = written(reader.read(request.body()), request).stream()
                 .map(entries::document)
                 .toList();
@@ -70,19 +70,20 @@ final class BatchRequests {
                 .wrote(written.stream().map(EntryDocument::label).toList());
     }
 
-    private List<Entry> written(List<GuardedDraft> drafts, ApiRequest request) throws Refused {
+    private List<Entry> written(List<GuardedDraft> drafts, ApiRequest request) throws ApiException {
         return switch (Entries.patiently(node.write(drafts, request.creation()))) {
             case JointOutcome.Written(List<Entry> made) -> made;
             case JointOutcome.Refused(Refusal reason, int draft) ->
-                throw new Refused(drafts.size() > 1 ? entries.refusal(reason).of(draft) : entries.refusal(reason));
+                throw new ApiException(
+                        drafts.size() > 1 ? entries.refusal(reason).of(draft) : entries.refusal(reason));
         };
     }
 
-    private ApiResponse delete(ApiRequest request) throws Refused {
+    private ApiResponse delete(ApiRequest request) throws ApiException {
         Scope scope = request.scope();
         KeyPrefixes prefixes = keys.prefixes(request);
         if (prefixes.areOpen()) {
-            throw new Refused(Problem.badRequest("name a prefix that is not empty, or writers"));
+            throw new ApiException(Problem.badRequest("name a prefix that is not empty, or writers"));
         }
         List<GuardedDraft> drafts = new ArrayList<>();
         View view = node.view();
@@ -101,8 +102,8 @@ final class BatchRequests {
             int to = Math.min(deleted, from + ChangeReader.CHANGES_MAX);
             try {
                 var _ = written(drafts.subList(from, to), request);
-            } catch (Refused e) {
-                throw from == 0 ? e : new Refused(e.problem().after(from + " keys were deleted before"));
+            } catch (ApiException e) {
+                throw from == 0 ? e : new ApiException(e.problem().after(from + " keys were deleted before"));
             }
         }
         return ApiResponse.json(200, new DeletedDocument(deleted, drafts.size() > DELETED_MAX));

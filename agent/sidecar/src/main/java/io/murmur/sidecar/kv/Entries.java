@@ -2,8 +2,8 @@ package io.murmur.sidecar.kv;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.HeapShares;
-import io.murmur.config.Span;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.ending.Lifetime;
@@ -20,10 +20,10 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
@@ -71,25 +71,26 @@ public final class Entries {
                 .build();
     }
 
-    public Entry get(byte[] key, Scope scope) throws Refused {
+    public Entry get(byte[] key, Scope scope) throws ApiException {
         return get(node.view(), key, scope);
     }
 
     /** Returns the entry that a view has under a key. */
-    public Entry get(View view, byte[] key, Scope scope) throws Refused {
+    public Entry get(View view, byte[] key, Scope scope) throws ApiException {
         Entry entry = view.find(scope, place(key, scope));
         if (entry == null) {
-            throw new Refused(Problem.notFound("no entry of scope " + Documents.lower(scope) + " has this key"));
+            throw new ApiException(Problem.notFound("no entry of scope " + Documents.lower(scope) + " has this key"));
         }
         return entry;
     }
 
-    public Entry put(byte[] key, byte[] value, Scope scope, Condition condition, Creation creation) throws Refused {
+    public Entry put(byte[] key, byte[] value, Scope scope, Condition condition, Creation creation)
+            throws ApiException {
         return put(key, value, scope, Lifetime.FOREVER, condition, creation);
     }
 
     public Entry put(byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation)
-            throws Refused {
+            throws ApiException {
         place(key, scope);
         if (value.length > limits.valueBytesMax()) {
             return written(node.refer(key, value, scope, lifetime, condition, creation));
@@ -102,31 +103,32 @@ public final class Entries {
     }
 
     /** Returns the bytes of a value, from another agent if need be. */
-    byte[] value(Entry entry) throws Refused {
+    byte[] value(Entry entry) throws ApiException {
         if (entry.kind() != Kind.REFERENCE) {
             return entry.value();
         }
         CompletableFuture<@Nullable Bytes> fetching = node.content(entry);
         Bytes bytes = patiently(fetching);
         if (bytes == null) {
-            throw new Refused(Problem.of(ProblemKind.ELSEWHERE, "nobody who has it answers; try again a little later"));
+            throw new ApiException(
+                    Problem.of(ProblemKind.ELSEWHERE, "nobody who has it answers; try again a little later"));
         }
         return bytes.toArray();
     }
 
-    Entry delete(byte[] key, Scope scope, Condition condition, Creation creation) throws Refused {
+    Entry delete(byte[] key, Scope scope, Condition condition, Creation creation) throws ApiException {
         get(key, scope);
         return written(node.delete(key, scope, condition, creation));
     }
 
     /** Waits until enough agents hold an entry that was just written. Throws if they do not in time. */
-    void spread(Entry entry, int copies, Span within) throws Refused {
+    void spread(Entry entry, int copies, ConfigDuration within) throws ApiException {
         if (copies == 1) {
             return;
         }
         int known = patiently(node.copies(entry, copies, within.nanos()), within.nanos() / SECOND + PATIENCE_SECONDS);
         if (known < copies) {
-            throw new Refused(Problem.copies(known, copies));
+            throw new ApiException(Problem.copies(known, copies));
         }
     }
 
@@ -188,9 +190,9 @@ public final class Entries {
      *
      * @param under the root of the proof: that of the whole swarm, or that of this agent's state
      */
-    ProofDocument proof(byte[] key, Scope scope, Scope under) throws Refused {
+    ProofDocument proof(byte[] key, Scope scope, Scope under) throws ApiException {
         if (scope == Scope.AGENT || !scope.reaches(under)) {
-            throw new Refused(Problem.badRequest("no such root is about keys of scope " + Documents.lower(scope)));
+            throw new ApiException(Problem.badRequest("no such root is about keys of scope " + Documents.lower(scope)));
         }
         Hash place = place(key, scope);
         View view = node.view();
@@ -233,59 +235,60 @@ public final class Entries {
                 + 2 * (proof.entry() == null ? 0 : proof.entry().length());
     }
 
-    ConvergenceDocument convergence(byte[] key, Scope scope) throws Refused {
+    ConvergenceDocument convergence(byte[] key, Scope scope) throws ApiException {
         if (scope == Scope.AGENT) {
-            throw new Refused(Problem.badRequest("keys of scope agent stay where they are"));
+            throw new ApiException(Problem.badRequest("keys of scope agent stay where they are"));
         }
         CompletableFuture<Convergence.@Nullable Estimate> asked = node.convergence(place(key, scope));
         Convergence.Estimate estimate = patiently(asked);
         if (estimate == null) {
-            throw new Refused(Problem.notFound("nothing is known of how far this key has come"));
+            throw new ApiException(Problem.notFound("nothing is known of how far this key has come"));
         }
         return ConvergenceDocument.of(estimate);
     }
 
-    private Hash place(byte[] key, Scope scope) throws Refused {
+    private Hash place(byte[] key, Scope scope) throws ApiException {
         if (key.length == 0 || key.length > limits.keyBytesMax()) {
-            throw new Refused(refusal(Refusal.KEY_SIZE));
+            throw new ApiException(refusal(Refusal.KEY_SIZE));
         }
         return scope.place(key, new Hasher());
     }
 
-    private Entry written(CompletableFuture<Outcome> writing) throws Refused {
+    private Entry written(CompletableFuture<Outcome> writing) throws ApiException {
         return switch (patiently(writing)) {
             case Outcome.Written(Entry entry) -> entry;
-            case Outcome.Refused(Refusal reason) -> throw new Refused(refusal(reason));
+            case Outcome.Refused(Refusal reason) -> throw new ApiException(refusal(reason));
         };
     }
 
     /** Waits for something that the agent writes about itself. Null says that nothing had to be written. */
-    public void made(CompletableFuture<@Nullable Outcome> writing) throws Refused {
+    public void made(CompletableFuture<@Nullable Outcome> writing) throws ApiException {
         if (patiently(writing) instanceof Outcome.Refused(Refusal reason)) {
-            throw new Refused(refusal(reason));
+            throw new ApiException(refusal(reason));
         }
     }
 
-    public static <T extends @Nullable Object> T patiently(CompletableFuture<T> answer) throws Refused {
+    public static <T extends @Nullable Object> T patiently(CompletableFuture<T> answer) throws ApiException {
         return patiently(answer, PATIENCE_SECONDS);
     }
 
-    private static <T extends @Nullable Object> T patiently(CompletableFuture<T> answer, long seconds) throws Refused {
+    private static <T extends @Nullable Object> T patiently(CompletableFuture<T> answer, long seconds)
+            throws ApiException {
         try {
             return answer.get(seconds, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
             if (e.getCause() instanceof Condition.Unmet unmet) {
                 Problem problem = Preconditions.unmet(unmet.held());
-                throw new Refused(unmet.isOneOfSeveral() ? problem.of(unmet.draft()) : problem);
+                throw new ApiException(unmet.isOneOfSeveral() ? problem.of(unmet.draft()) : problem);
             }
             if (e.getCause() instanceof Unsaved unsaved) {
                 String detail = String.valueOf(unsaved.getMessage());
-                throw new Refused(Problem.of(ProblemKind.NOT_SAVED, detail));
+                throw new ApiException(Problem.of(ProblemKind.NOT_SAVED, detail));
             }
-            throw new Refused(Problem.of(ProblemKind.NOT_RUNNING, "it is busy or has stopped"));
+            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "it is busy or has stopped"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Refused(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
+            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
         }
     }
 

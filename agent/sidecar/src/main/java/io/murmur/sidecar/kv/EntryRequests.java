@@ -1,13 +1,13 @@
 package io.murmur.sidecar.kv;
 
-import io.murmur.config.Span;
+import io.murmur.config.ConfigDuration;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.node.Node;
 
@@ -23,7 +23,7 @@ final class EntryRequests {
         this.keys = keys;
     }
 
-    ApiResponse read(ApiRequest request) throws Refused {
+    ApiResponse read(ApiRequest request) throws ApiException {
         Entry entry = entries.get(keys.read(request), request.scope());
         ApiResponse response = Preconditions.of(request).isKnown(entry)
                 ? ApiResponse.notModified()
@@ -33,7 +33,7 @@ final class EntryRequests {
         return response.with("ETag", Preconditions.tag(entry));
     }
 
-    ApiResponse put(ApiRequest request) throws Refused {
+    ApiResponse put(ApiRequest request) throws ApiException {
         Spreading spreading = Spreading.of(request);
         Entry written = entries.put(
                 keys.written(request),
@@ -46,7 +46,7 @@ final class EntryRequests {
         return spread(written, spreading, answer);
     }
 
-    ApiResponse delete(ApiRequest request) throws Refused {
+    ApiResponse delete(ApiRequest request) throws ApiException {
         Spreading spreading = Spreading.of(request);
         Entry deleted =
                 entries.delete(keys.written(request), request.scope(), Preconditions.of(request), request.creation());
@@ -58,33 +58,33 @@ final class EntryRequests {
         try {
             entries.spread(written, spreading.copies, spreading.within);
             return answer.wrote(written);
-        } catch (Refused e) {
+        } catch (ApiException e) {
             return ApiResponse.problem(e.problem()).wrote(written);
         }
     }
 
     /** The number of agents that must hold the entry before the answer, and the time that this may take. */
-    private record Spreading(int copies, Span within) {
-        private static final Span WITHIN_MAX = Span.parse("1m");
+    private record Spreading(int copies, ConfigDuration within) {
+        private static final ConfigDuration WITHIN_MAX = ConfigDuration.parse("1m");
 
-        static Spreading of(ApiRequest request) throws Refused {
+        static Spreading of(ApiRequest request) throws ApiException {
             int copies = request.number(Parameter.COPIES);
             if (copies > 1 && request.scope() == Scope.AGENT) {
-                throw new Refused(Problem.badRequest("keys of scope agent have one copy"));
+                throw new ApiException(Problem.badRequest("keys of scope agent have one copy"));
             }
             return new Spreading(copies, within(String.valueOf(request.text(Parameter.WITHIN))));
         }
 
-        private static Span within(String text) throws Refused {
+        private static ConfigDuration within(String text) throws ApiException {
             try {
-                Span within = Span.parse(text);
+                ConfigDuration within = ConfigDuration.parse(text);
                 if (within.nanos() <= WITHIN_MAX.nanos()) {
                     return within;
                 }
             } catch (IllegalArgumentException | ArithmeticException e) {
                 // refused below
             }
-            throw new Refused(Problem.badRequest("within must be a time such as 500ms, up to " + WITHIN_MAX));
+            throw new ApiException(Problem.badRequest("within must be a time such as 500ms, up to " + WITHIN_MAX));
         }
     }
 }

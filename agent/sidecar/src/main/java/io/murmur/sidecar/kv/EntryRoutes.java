@@ -23,10 +23,10 @@ import static io.murmur.sidecar.http.ProblemKind.WRITING;
 
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.kv.EntryDocuments.ConvergenceDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
@@ -92,30 +92,30 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
                         .refuses(KEY_SIZE, NOT_FOUND, NOT_RUNNING));
     }
 
-    private ApiResponse list(ApiRequest request) throws Refused {
+    private ApiResponse list(ApiRequest request) throws ApiException {
         int max = request.number(LIMIT);
         return ApiResponse.json(200, entries.list(request.scope(), keys.prefixes(request), after(request), max));
     }
 
-    private static byte @Nullable [] after(ApiRequest request) throws Refused {
+    private static byte @Nullable [] after(ApiRequest request) throws ApiException {
         String after = request.text(AFTER);
         try {
             return after == null ? null : HexFormat.of().parseHex(after);
         } catch (IllegalArgumentException e) {
-            throw new Refused(Problem.badRequest("after must be the \"next\" of the page before"));
+            throw new ApiException(Problem.badRequest("after must be the \"next\" of the page before"));
         }
     }
 
-    private ApiResponse proof(ApiRequest request) throws Refused {
+    private ApiResponse proof(ApiRequest request) throws ApiException {
         return ApiResponse.json(200, entries.proof(keys.read(request), request.scope(), under(request)));
     }
 
     /** Returns the root that the proof leads to: that of the agent's state, or the one that all groups share. */
-    private static Scope under(ApiRequest request) throws Refused {
+    private static Scope under(ApiRequest request) throws ApiException {
         return request.choice(UNDER).equals("swarm") ? Scope.SWARM : Scope.GROUP;
     }
 
-    private ApiResponse convergence(ApiRequest request) throws Refused {
+    private ApiResponse convergence(ApiRequest request) throws ApiException {
         return ApiResponse.json(200, entries.convergence(keys.read(request), request.scope()));
     }
 }

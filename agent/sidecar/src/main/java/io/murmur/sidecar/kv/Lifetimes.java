@@ -1,12 +1,12 @@
 package io.murmur.sidecar.kv;
 
-import io.murmur.config.Span;
+import io.murmur.config.ConfigDuration;
 import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.state.Scope;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.node.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ final class Lifetimes {
 
     private Lifetimes() {}
 
-    static Lifetime of(ApiRequest request, Node node) throws Refused {
+    static Lifetime of(ApiRequest request, Node node) throws ApiException {
         return of(request.sent(Parameter.TTL), request.choice(Parameter.LIFETIME), request.scope(), node);
     }
 
@@ -26,27 +26,27 @@ final class Lifetimes {
      * @param ttl how long the entry stays; null if no time is set
      * @param lifetime {@code owner} if it ends with the agent that writes it
      */
-    static Lifetime of(@Nullable String ttl, String lifetime, Scope scope, Node node) throws Refused {
+    static Lifetime of(@Nullable String ttl, String lifetime, Scope scope, Node node) throws ApiException {
         Lifetime wanted = new Lifetime(ttl == null ? 0 : millis(ttl), lifetime.equals(OWNER));
         if (wanted.ends() && scope == Scope.AGENT) {
-            throw new Refused(Problem.badRequest("keys of scope agent do not end by themselves"));
+            throw new ApiException(Problem.badRequest("keys of scope agent do not end by themselves"));
         }
         if (wanted.asOwner() && scope == Scope.SWARM && node.view().tree() != null) {
-            throw new Refused(Problem.badRequest(
+            throw new ApiException(Problem.badRequest(
                     "agents know only the members of their group, so lifetime=owner needs scope=group here"));
         }
         return wanted;
     }
 
-    private static long millis(String text) throws Refused {
+    private static long millis(String text) throws ApiException {
         try {
-            long millis = Span.parse(text).nanos() / 1_000_000;
+            long millis = ConfigDuration.parse(text).nanos() / 1_000_000;
             if (millis >= Lifetime.MILLIS_MIN && millis <= Lifetime.MILLIS_MAX) {
                 return millis;
             }
         } catch (IllegalArgumentException | ArithmeticException e) {
             // refused below
         }
-        throw new Refused(Problem.badRequest("ttl must be a time such as 30s, from 1s to 3650d"));
+        throw new ApiException(Problem.badRequest("ttl must be a time such as 30s, from 1s to 3650d"));
     }
 }

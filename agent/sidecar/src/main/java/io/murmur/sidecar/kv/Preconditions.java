@@ -2,10 +2,10 @@ package io.murmur.sidecar.kv;
 
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.node.Condition;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.ArrayList;
@@ -41,13 +41,13 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements 
     /** An entity tag without its quotes. */
     record Tag(boolean weak, String text) {}
 
-    static Preconditions of(ApiRequest request) throws Refused {
+    static Preconditions of(ApiRequest request) throws ApiException {
         return new Preconditions(
                 tags("If-Match", request.header(HttpHeaderNames.IF_MATCH)),
                 tags("If-None-Match", request.header(HttpHeaderNames.IF_NONE_MATCH)));
     }
 
-    private static @Nullable Tags tags(String name, @Nullable String text) throws Refused {
+    private static @Nullable Tags tags(String name, @Nullable String text) throws ApiException {
         if (text == null) {
             return null;
         }
@@ -62,7 +62,8 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements 
             at = tag.end();
         }
         if (tags.isEmpty() || at < text.length()) {
-            throw new Refused(Problem.badRequest(name + " must be * or versions in quotes, with commas between them"));
+            throw new ApiException(
+                    Problem.badRequest(name + " must be * or versions in quotes, with commas between them"));
         }
         return new Tags(false, tags);
     }
@@ -87,9 +88,9 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements 
     }
 
     /** Returns whether the client has this version already. Throws if it wants another version. */
-    boolean isKnown(Entry held) throws Refused {
+    boolean isKnown(Entry held) throws ApiException {
         if (!matches(held)) {
-            throw new Refused(unmet(held));
+            throw new ApiException(unmet(held));
         }
         return !holds(held);
     }

@@ -4,12 +4,12 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Writer;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.node.Node;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -37,18 +37,18 @@ public final class RequestKeys {
     }
 
     /** Returns the key that a request reads. */
-    public byte[] read(ApiRequest request) throws Refused {
+    public byte[] read(ApiRequest request) throws ApiException {
         return of(request.key(), request.text(Parameter.WRITERS));
     }
 
-    private byte[] of(byte[] name, @Nullable String writers) throws Refused {
+    private byte[] of(byte[] name, @Nullable String writers) throws ApiException {
         if (writers == null) {
             return name;
         }
         byte[] key = OwnedName.of(writers(writers), name).key();
         if (name.length == 0 || key.length > keyBytesMax) {
             int room = keyBytesMax - (key.length - name.length);
-            throw new Refused(Problem.of(
+            throw new ApiException(Problem.of(
                     ProblemKind.KEY_SIZE,
                     room < 1
                             ? "limits.key leaves no room for a name beside so many writers"
@@ -58,23 +58,23 @@ public final class RequestKeys {
     }
 
     /** Returns the key that a request writes. Throws if it is for what the agent writes by itself. */
-    byte[] written(ApiRequest request) throws Refused {
+    byte[] written(ApiRequest request) throws ApiException {
         return written(request.key(), request.text(Parameter.WRITERS));
     }
 
     /** Returns the key of a name and its writers in the same way. */
-    byte[] written(byte[] name, @Nullable String writers) throws Refused {
+    byte[] written(byte[] name, @Nullable String writers) throws ApiException {
         byte[] key = of(name, writers);
         OwnedName owned = OwnedName.read(key);
         if (owned != null && owned.isReserved()) {
-            throw new Refused(
+            throw new ApiException(
                     Problem.of(ProblemKind.RESERVED, "choose a name that does not begin with " + OwnedName.RESERVED));
         }
         return key;
     }
 
     /** Returns how the keys begin that a request selects. */
-    public KeyPrefixes prefixes(ApiRequest request) throws Refused {
+    public KeyPrefixes prefixes(ApiRequest request) throws ApiException {
         List<String> texts = request.all(Parameter.PREFIX);
         String writers = request.text(Parameter.WRITERS);
         Set<Writer> owners = writers == null ? Set.of() : writers(writers);
@@ -86,10 +86,10 @@ public final class RequestKeys {
         return new KeyPrefixes(prefixes);
     }
 
-    private Set<Writer> writers(String text) throws Refused {
+    private Set<Writer> writers(String text) throws ApiException {
         String[] names = text.split(",", -1);
         if (names.length > OwnedName.WRITERS_MAX) {
-            throw new Refused(Problem.badRequest("a key has up to " + OwnedName.WRITERS_MAX + " writers"));
+            throw new ApiException(Problem.badRequest("a key has up to " + OwnedName.WRITERS_MAX + " writers"));
         }
         Set<Writer> writers = new TreeSet<>();
         for (String name : names) {
@@ -98,7 +98,7 @@ public final class RequestKeys {
         return writers;
     }
 
-    private Writer writer(String name) throws Refused {
+    private Writer writer(String name) throws ApiException {
         if (name.equals(SELF)) {
             return node.writer();
         }
@@ -108,7 +108,7 @@ public final class RequestKeys {
         boolean isId = name.matches("\\p{XDigit}{16}");
         Writer writer = identities.find(isId ? HexFormat.fromHexDigitsToLong(name) : id(name));
         if (writer == null) {
-            throw new Refused(
+            throw new ApiException(
                     Problem.notFound(
                             name
                                     + " does not answer, and has written nothing here; name its identity, as `murmur version` shows it there"));
@@ -116,9 +116,9 @@ public final class RequestKeys {
         return writer;
     }
 
-    private long id(String name) throws Refused {
+    private long id(String name) throws ApiException {
         if (name.isEmpty()) {
-            throw new Refused(
+            throw new ApiException(
                     Problem.badRequest("writers must be names or ids of agents with commas between, or self"));
         }
         List<Member> found = new ArrayList<>();
@@ -128,13 +128,13 @@ public final class RequestKeys {
             }
         });
         if (found.isEmpty()) {
-            throw new Refused(Problem.notFound("this agent knows no member that is called " + name
+            throw new ApiException(Problem.notFound("this agent knows no member that is called " + name
                     + "; name one of another group of the tree by its id"));
         }
         if (found.size() > 1) {
             List<String> ids =
                     found.stream().map(member -> Documents.hex(member.id())).toList();
-            throw new Refused(Problem.badRequest(
+            throw new ApiException(Problem.badRequest(
                     "several members are called " + name + "; say which one: " + String.join(", ", ids)));
         }
         return found.getFirst().id();

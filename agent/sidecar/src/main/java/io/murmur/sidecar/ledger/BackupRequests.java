@@ -1,16 +1,16 @@
 package io.murmur.sidecar.ledger;
 
-import io.murmur.config.Span;
+import io.murmur.config.ConfigDuration;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.backup.BackupSource;
 import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.backup.LedgerRestore;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.ledger.BackupDocuments.ErasedReplicaDocument;
 import io.murmur.sidecar.ledger.BackupDocuments.ErasureDocument;
 import io.murmur.sidecar.ledger.BackupDocuments.RestoreDocument;
@@ -22,21 +22,21 @@ import java.util.List;
 /** Answers one request for a backup, a restore or an erasure. */
 record BackupRequests(LedgerCalls calls, ApiRequest request) {
 
-    ApiResponse backup() throws Refused {
+    ApiResponse backup() throws ApiException {
         BackupSource source = calls.administer(LedgerAdmin::backup);
         return ApiResponse.download(channel -> new BackupStream(source, channel).begin());
     }
 
-    ApiResponse beginRestore() throws Refused {
+    ApiResponse beginRestore() throws ApiException {
         RestoreRequestDocument wanted = restoreRequest();
         LedgerRestore.Begun begun = calls.administer(admin ->
                         admin.restore().begin(wanted.counter(), wanted.margin(), wanted.shardBytes(), wanted.replace()))
-                .orElseThrow(() -> new Refused(Problem.of(
+                .orElseThrow(() -> new ApiException(Problem.of(
                         ProblemKind.IN_USE, "it has keys, sessions or an unfinished restore; nothing was changed")));
         return ApiResponse.json(200, new RestoreDocument(HexFormat.of().toHexDigits(begun.id()), begun.version()));
     }
 
-    private RestoreRequestDocument restoreRequest() throws Refused {
+    private RestoreRequestDocument restoreRequest() throws ApiException {
         try {
             RestoreRequestDocument wanted = Json.readStrictly(request.body(), RestoreRequestDocument.class);
             if (wanted == null
@@ -46,11 +46,11 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
             }
             return wanted;
         } catch (IllegalArgumentException e) {
-            throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
         }
     }
 
-    ApiResponse load() throws Refused {
+    ApiResponse load() throws ApiException {
         long id = LedgerCalls.id(LedgerCalls.name(request), "restore");
         return calls.administer(admin -> {
             admin.restore().load(id, request.body());
@@ -58,7 +58,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
         });
     }
 
-    ApiResponse finishRestore() throws Refused {
+    ApiResponse finishRestore() throws ApiException {
         long id = LedgerCalls.id(LedgerCalls.name(request), "restore");
         return calls.administer(admin -> {
             admin.restore().finish(id);
@@ -66,7 +66,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
         });
     }
 
-    ApiResponse erase(Span usualDeadline) throws Refused {
+    ApiResponse erase(ConfigDuration usualDeadline) throws ApiException {
         Duration wait = request.sent(LedgerRoutes.DEADLINE) == null
                 ? Duration.ofNanos(usualDeadline.nanos())
                 : LedgerCalls.time(request, LedgerRoutes.DEADLINE, Duration.ofMillis(1), LedgerLimits.DEADLINE_MAX);

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.ledger;
 
 import io.murmur.sidecar.access.AccessRole;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.ledger.BackupDocuments.ErasureDocument;
 import io.murmur.sidecar.ledger.BackupDocuments.RestoreDocument;
@@ -64,7 +64,7 @@ record BackupRoutes(Node node, @Nullable LedgerHost host) {
                 .toList();
     }
 
-    private BackupRequests requests(ApiRequest request) throws Refused {
+    private BackupRequests requests(ApiRequest request) throws ApiException {
         LedgerCalls calls = new LedgerRoutes(node, host).calls(request);
         return new BackupRequests(calls, request);
     }

@@ -1,16 +1,16 @@
 package io.murmur.sidecar.ledger;
 
-import io.murmur.config.Span;
+import io.murmur.config.ConfigDuration;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.backup.LedgerAdmin;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,7 @@ import java.util.function.Function;
  * @param ledger with the request's deadline and trace
  */
 record LedgerCalls(LedgerHost host, Ledger ledger) {
-    static LedgerCalls of(LedgerHost host, ApiRequest request) throws Refused {
+    static LedgerCalls of(LedgerHost host, ApiRequest request) throws ApiException {
         Ledger ledger = host.ledger();
         return new LedgerCalls(
                 host,
@@ -34,7 +34,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
     }
 
     /** Waits for an answer, and measures how long it takes. */
-    <T> T ask(Function<Ledger, CompletableFuture<T>> call) throws Refused {
+    <T> T ask(Function<Ledger, CompletableFuture<T>> call) throws ApiException {
         long began = System.nanoTime();
         String error = "";
         try {
@@ -48,7 +48,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
     }
 
     /** Waits for an answer whose time says nothing about the ledger, because other users decide it. */
-    <T> T await(Function<Ledger, CompletableFuture<T>> call) throws Refused {
+    <T> T await(Function<Ledger, CompletableFuture<T>> call) throws ApiException {
         try {
             return call.apply(ledger).join();
         } catch (CompletionException e) {
@@ -57,7 +57,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
     }
 
     /** Runs a part of a backup, a restore or an erasure. */
-    <T> T administer(Function<LedgerAdmin, T> call) throws Refused {
+    <T> T administer(Function<LedgerAdmin, T> call) throws ApiException {
         try {
             return call.apply(host.admin());
         } catch (LedgerException e) {
@@ -66,14 +66,14 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
     }
 
     /** Parses the id of a restore or a snapshot. */
-    static long id(String text, String of) throws Refused {
+    static long id(String text, String of) throws ApiException {
         if (!text.matches("[0-9a-f]{16}")) {
-            throw new Refused(Problem.badRequest("the id of a " + of + " has 16 hexadecimal digits"));
+            throw new ApiException(Problem.badRequest("the id of a " + of + " has 16 hexadecimal digits"));
         }
         return HexFormat.fromHexDigitsToLong(text);
     }
 
-    private static Refused refusal(Throwable thrown) {
+    private static ApiException refusal(Throwable thrown) {
         LedgerException failure = LedgerException.of(thrown);
         ProblemKind kind = switch (failure.reason()) {
             case INVALID -> ProblemKind.BAD_REQUEST;
@@ -84,28 +84,29 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
             case NO_SESSION -> ProblemKind.NO_SESSION;
             case COMPACTED -> ProblemKind.COMPACTED;
         };
-        return new Refused(Problem.of(kind, failure.getMessage()));
+        return new ApiException(Problem.of(kind, failure.getMessage()));
     }
 
     /** Returns the name in a request's path. */
-    static String name(ApiRequest request) throws Refused {
+    static String name(ApiRequest request) throws ApiException {
         String name = Documents.text(request.key());
         if (name == null) {
-            throw new Refused(Problem.badRequest("names in the ledger are UTF-8"));
+            throw new ApiException(Problem.badRequest("names in the ledger are UTF-8"));
         }
         return name;
     }
 
-    static Duration time(ApiRequest request, Parameter parameter, Duration min, Duration max) throws Refused {
+    static Duration time(ApiRequest request, Parameter parameter, Duration min, Duration max) throws ApiException {
         try {
-            long nanos = Span.parse(String.valueOf(request.text(parameter))).nanos();
+            long nanos = ConfigDuration.parse(String.valueOf(request.text(parameter)))
+                    .nanos();
             if (nanos >= min.toNanos() && nanos <= max.toNanos()) {
                 return Duration.ofNanos(nanos);
             }
         } catch (IllegalArgumentException | ArithmeticException e) {
             // refused below
         }
-        throw new Refused(Problem.badRequest(parameter.name() + " must be a time from " + new Span(min.toNanos())
-                + " to " + new Span(max.toNanos())));
+        throw new ApiException(Problem.badRequest(parameter.name() + " must be a time from "
+                + new ConfigDuration(min.toNanos()) + " to " + new ConfigDuration(max.toNanos())));
     }
 }

@@ -2,7 +2,7 @@ package io.murmur.sidecar.ledger;
 
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
-import io.murmur.config.LedgerKnobs;
+import io.murmur.config.LedgerConfig;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerRoot;
@@ -78,7 +78,7 @@ public final class LedgerHost implements AutoCloseable {
 
     private static LedgerSettings settings(Node node) throws UnknownHostException {
         Config config = node.config();
-        LedgerKnobs knobs = config.ledger();
+        LedgerConfig knobs = config.ledger();
         InetSocketAddress bind = HostPort.parse(knobs.bind()).resolve();
         InetSocketAddress reached = bind.getAddress().isAnyLocalAddress()
                 ? Addresses.socket(node.self().address())

@@ -11,13 +11,13 @@ import io.murmur.ledger.api.LedgerValue;
 import io.murmur.ledger.api.LedgerWatch;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.EventStream;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeysDocument;
@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers one request about keys of the ledger. */
 record LedgerRequests(LedgerCalls calls, ApiRequest request) {
-    ApiResponse get() throws Refused {
+    ApiResponse get() throws ApiException {
         String key = LedgerCalls.name(request);
         LedgerValue found = calls.ask(ledger -> ledger.get(key));
         if (!found.exists()) {
-            throw new Refused(Problem.notFound("the ledger has no such key"));
+            throw new ApiException(Problem.notFound("the ledger has no such key"));
         }
         ApiResponse answer = request.accepts("application/octet-stream")
                 ? ApiResponse.bytes(found.value().toArray())
@@ -45,14 +45,14 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         return tagged(answer, found);
     }
 
-    ApiResponse put() throws Refused {
+    ApiResponse put() throws ApiException {
         LedgerValue written = change(new LedgerStep.Put(LedgerCalls.name(request), Bytes.of(request.body())));
         ApiResponse answer = ApiResponse.json(200, LedgerKeyDocument.bare(written));
         answer.written = Long.toString(written.version());
         return tagged(answer, written);
     }
 
-    ApiResponse delete() throws Refused {
+    ApiResponse delete() throws ApiException {
         return ApiResponse.json(200, LedgerKeyDocument.bare(change(new LedgerStep.Delete(LedgerCalls.name(request)))));
     }
 
@@ -60,16 +60,16 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         return answer.with("ETag", "\"" + value.version() + "\"");
     }
 
-    private LedgerValue change(LedgerStep step) throws Refused {
+    private LedgerValue change(LedgerStep step) throws ApiException {
         List<LedgerStep> steps = LedgerSteps.guarded(request, step);
         LedgerResult result = calls.ask(ledger -> ledger.transact(steps));
         if (!result.committed()) {
-            throw new Refused(Problem.of(ProblemKind.PRECONDITION, result.reason()));
+            throw new ApiException(Problem.of(ProblemKind.PRECONDITION, result.reason()));
         }
         return result.last();
     }
 
-    ApiResponse transact() throws Refused {
+    ApiResponse transact() throws ApiException {
         List<LedgerStep> steps = LedgerSteps.read(request.body());
         LedgerResult result = calls.ask(ledger -> ledger.transact(steps));
         if (!result.committed()) {
@@ -103,7 +103,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         };
     }
 
-    ApiResponse list() throws Refused {
+    ApiResponse list() throws ApiException {
         int limit = Math.min(request.number(Parameter.LIMIT), LedgerLimits.PAGE_KEYS_MAX);
         String prefix = text(LedgerRoutes.PREFIX);
         String after = text(Parameter.AFTER);
@@ -126,7 +126,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
                 200, new LedgerKeysDocument(keys, page.more() ? keys.getLast().key() : null, page.cursor(), snapshot));
     }
 
-    ApiResponse watch(long heartbeatNanos) throws Refused {
+    ApiResponse watch(long heartbeatNanos) throws ApiException {
         String prefix = text(LedgerRoutes.PREFIX);
         String since =
                 Objects.requireNonNullElse(request.header(Parameter.LAST_EVENT_ID.name()), text(Parameter.SINCE));
@@ -138,24 +138,24 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         });
     }
 
-    private String text(Parameter parameter) throws Refused {
+    private String text(Parameter parameter) throws ApiException {
         if (request.all(parameter).size() > 1) {
-            throw new Refused(Problem.badRequest("the ledger takes one " + parameter.name()));
+            throw new ApiException(Problem.badRequest("the ledger takes one " + parameter.name()));
         }
         return Objects.requireNonNullElse(request.sent(parameter), "");
     }
 
-    ApiResponse prove() throws Refused {
+    ApiResponse prove() throws ApiException {
         String key = LedgerCalls.name(request);
         String version = request.sent(LedgerRoutes.VERSION);
         if (version != null && !version.matches("[1-9][0-9]{0,17}")) {
-            throw new Refused(Problem.badRequest("version must be one that a write has given, from 1"));
+            throw new ApiException(Problem.badRequest("version must be one that a write has given, from 1"));
         }
         LedgerProof proof =
                 calls.ask(ledger -> version == null ? ledger.prove(key) : ledger.prove(key, Long.parseLong(version)));
         LedgerRoots.Anchor anchor = calls.host().roots().anchor(proof.root());
         if (anchor == null) {
-            throw new Refused(Problem.of(
+            throw new ApiException(Problem.of(
                     ProblemKind.NOT_RUNNING,
                     "it cannot write the shard's root into the gossiped state now; see `murmur health`"));
         }

@@ -1,11 +1,11 @@
 package io.murmur.sidecar.ledger;
 
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeysDocument;
@@ -212,19 +212,19 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
                         .refuses(ProblemKind.NO_SESSION));
     }
 
-    private LedgerRequests keys(ApiRequest request) throws Refused {
+    private LedgerRequests keys(ApiRequest request) throws ApiException {
         LedgerCalls calls = calls(request);
         return new LedgerRequests(calls, request);
     }
 
-    private LockRequests locks(ApiRequest request) throws Refused {
+    private LockRequests locks(ApiRequest request) throws ApiException {
         LedgerCalls calls = calls(request);
         return new LockRequests(calls, request);
     }
 
-    LedgerCalls calls(ApiRequest request) throws Refused {
+    LedgerCalls calls(ApiRequest request) throws ApiException {
         if (host == null) {
-            throw new Refused(Problem.of(ProblemKind.NO_LEDGER, "set ledger.bind, or ask an agent that has it"));
+            throw new ApiException(Problem.of(ProblemKind.NO_LEDGER, "set ledger.bind, or ask an agent that has it"));
         }
         return LedgerCalls.of(host, request);
     }

@@ -2,10 +2,10 @@ package io.murmur.sidecar.ledger;
 
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.ledger.LedgerDocuments.StepDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.TransactionDocument;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -26,7 +26,7 @@ final class LedgerSteps {
     private LedgerSteps() {}
 
     /** Returns a step behind the conditions of the request's headers. */
-    static List<LedgerStep> guarded(ApiRequest request, LedgerStep step) throws Refused {
+    static List<LedgerStep> guarded(ApiRequest request, LedgerStep step) throws ApiException {
         String match = request.header(HttpHeaderNames.IF_MATCH);
         String noneMatch = request.header(HttpHeaderNames.IF_NONE_MATCH);
         if (match == null && noneMatch == null) {
@@ -37,30 +37,30 @@ final class LedgerSteps {
         }
         Matcher version = VERSION.matcher(String.valueOf(match));
         if (noneMatch != null || !version.matches()) {
-            throw new Refused(
+            throw new ApiException(
                     Problem.badRequest("the ledger takes If-Match with one version in quotes, or If-None-Match: *"));
         }
         return List.of(new LedgerStep.ExpectVersion(step.key(), Long.parseLong(version.group(1))), step);
     }
 
     /** Reads the body of a transaction. */
-    static List<LedgerStep> read(byte[] body) throws Refused {
+    static List<LedgerStep> read(byte[] body) throws ApiException {
         List<LedgerStep> steps = new ArrayList<>();
         for (StepDocument step : documents(body)) {
             try {
                 steps.add(step(step));
             } catch (IllegalArgumentException e) {
-                throw new Refused(Problem.badRequest("steps[" + steps.size() + "]: " + e.getMessage()));
+                throw new ApiException(Problem.badRequest("steps[" + steps.size() + "]: " + e.getMessage()));
             }
         }
         return steps;
     }
 
-    private static List<StepDocument> documents(byte[] body) throws Refused {
+    private static List<StepDocument> documents(byte[] body) throws ApiException {
         try {
             return given(Json.readStrictly(body, TransactionDocument.class).steps(), "steps");
         } catch (IllegalArgumentException e) {
-            throw new Refused(Problem.badRequest("the body is no transaction: " + e.getMessage()));
+            throw new ApiException(Problem.badRequest("the body is no transaction: " + e.getMessage()));
         }
     }
 

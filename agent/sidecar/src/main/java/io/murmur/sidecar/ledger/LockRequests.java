@@ -5,13 +5,13 @@ import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.api.LedgerSession;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.ledger.LockDocuments.PermitDocument;
 import io.murmur.sidecar.ledger.LockDocuments.SessionDocument;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 record LockRequests(LedgerCalls calls, ApiRequest request) {
     private static final Duration WAIT_MAX = Duration.ofHours(1);
 
-    ApiResponse sessions() throws Refused {
+    ApiResponse sessions() throws ApiException {
         return ApiResponse.json(
                 200,
                 new SessionsDocument(calls.ask(Ledger::sessions).stream()
@@ -33,26 +33,26 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
                         .toList()));
     }
 
-    ApiResponse open(String owner) throws Refused {
+    ApiResponse open(String owner) throws ApiException {
         Duration ttl = LedgerCalls.time(request, LedgerRoutes.TTL, LedgerLimits.TTL_MIN, LedgerLimits.TTL_MAX);
         boolean lockDelay = Boolean.parseBoolean(request.choice(LedgerRoutes.LOCK_DELAY));
         long session = calls.ask(ledger -> ledger.openSession(ttl, lockDelay));
         return ApiResponse.json(200, SessionDocument.of(new LedgerSession(session, owner, ttl)));
     }
 
-    ApiResponse renew() throws Refused {
+    ApiResponse renew() throws ApiException {
         long session = session(LedgerCalls.name(request));
         return ApiResponse.json(200, SessionDocument.of(calls.ask(ledger -> ledger.renewSession(session))));
     }
 
-    ApiResponse end() throws Refused {
+    ApiResponse end() throws ApiException {
         long session = session(LedgerCalls.name(request));
         boolean force = Boolean.parseBoolean(request.choice(LedgerRoutes.FORCE));
         calls.ask(ledger -> force ? ledger.closeSession(session) : ledger.revokeSession(session));
         return ApiResponse.nothing();
     }
 
-    ApiResponse holders() throws Refused {
+    ApiResponse holders() throws ApiException {
         String name = LedgerCalls.name(request);
         LedgerLock lock = calls.ask(ledger -> ledger.lock(name));
         return ApiResponse.json(
@@ -64,13 +64,13 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
                         lock.waiting()));
     }
 
-    ApiResponse acquire() throws Refused {
+    ApiResponse acquire() throws ApiException {
         String name = LedgerCalls.name(request);
         long session = session(request.sent(LedgerRoutes.SESSION));
         int permits = request.number(LedgerRoutes.PERMITS);
         Duration wait = LedgerCalls.time(request, Parameter.WAIT, Duration.ZERO, WAIT_MAX);
         if (Documents.text(request.body()) == null) {
-            throw new Refused(Problem.badRequest("the value of a lock is UTF-8"));
+            throw new ApiException(Problem.badRequest("the value of a lock is UTF-8"));
         }
         LedgerLock lock = calls.await(ledger -> ledger.acquire(name, session, permits, Bytes.of(request.body()), wait));
         for (LedgerLock.Holder holder : lock.holders()) {
@@ -80,19 +80,19 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         }
         String owners =
                 lock.holders().stream().map(LedgerLock.Holder::owner).distinct().collect(Collectors.joining(", "));
-        throw new Refused(Problem.of(ProblemKind.HELD, name + " is taken at " + owners));
+        throw new ApiException(Problem.of(ProblemKind.HELD, name + " is taken at " + owners));
     }
 
-    ApiResponse release() throws Refused {
+    ApiResponse release() throws ApiException {
         String name = LedgerCalls.name(request);
         long session = session(request.sent(LedgerRoutes.SESSION));
         calls.ask(ledger -> ledger.release(name, session));
         return ApiResponse.nothing();
     }
 
-    private static long session(@Nullable String id) throws Refused {
+    private static long session(@Nullable String id) throws ApiException {
         if (id == null || !id.matches("\\p{XDigit}{16}")) {
-            throw new Refused(Problem.badRequest("session must be an id that POST /v1/sessions has given"));
+            throw new ApiException(Problem.badRequest("session must be an id that POST /v1/sessions has given"));
         }
         return HexFormat.fromHexDigitsToLong(id);
     }

@@ -121,7 +121,7 @@ public final class Node implements AutoCloseable {
             AdvertisedAddress address = AdvertisedAddress.of(
                             config.agent().advertise(), host.bound(), first.addresses(), Links.now())
                     .tell();
-            AgentStart start = new AgentStart(config, store, host, SecondProtocol.of(config, store));
+            AgentStart start = new AgentStart(config, store, host, ExtensionFactory.of(config, store));
             Member self = start.self(address.address(), Member.following(restored.incarnation()));
             store.incarnation(self.incarnation());
             Node node = new Node(

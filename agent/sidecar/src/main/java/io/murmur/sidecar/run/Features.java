@@ -25,7 +25,7 @@ import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.service.Catalogue;
 import io.murmur.sidecar.service.ChoiceRoutes;
-import io.murmur.sidecar.service.ConditionEntry;
+import io.murmur.sidecar.service.LoadReport;
 import io.murmur.sidecar.service.ServiceRoutes;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.service.TagRoutes;
@@ -33,7 +33,7 @@ import io.murmur.sidecar.service.TagRule;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.swarm.Counts;
 import io.murmur.sidecar.swarm.SwarmRoutes;
-import io.murmur.sidecar.telemetry.Signals;
+import io.murmur.sidecar.telemetry.AgentTelemetry;
 import io.murmur.sidecar.voting.DecisionRoutes;
 import io.murmur.sidecar.voting.OwnCredentials;
 import io.murmur.sidecar.voting.QuorumTrouble;
@@ -79,7 +79,12 @@ final class Features {
 
     /** Starts the features. If one fails, {@link #all} holds those that must be closed. */
     Handles start(
-            Node node, Store store, Keyring keyring, ConfigSource source, String version, @Nullable Signals signals)
+            Node node,
+            Store store,
+            Keyring keyring,
+            ConfigSource source,
+            String version,
+            @Nullable AgentTelemetry signals)
             throws UnknownHostException, InterruptedException {
         Config config = node.config();
         Entries entries = new Entries(node);
@@ -108,7 +113,7 @@ final class Features {
         add(new OperationRoutes(node, operations, version));
         add(Feature.every(1, () -> isolation.look(node.config().agent().join())));
         add(Feature.every(1, () -> memory.look(node.view())));
-        add(Feature.every(LOAD_REPORT_SECONDS, new ConditionEntry(node)::look));
+        add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::look));
         if (!config.security().authority().isEmpty()) {
             add(new OwnCredentials(node, store, signals == null ? _ -> {} : signals::passport));
             QuorumTrouble quorum = new QuorumTrouble(node.troubles());

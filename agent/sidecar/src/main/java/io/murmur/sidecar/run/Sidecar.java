@@ -22,7 +22,7 @@ import io.murmur.sidecar.store.DiskStore;
 import io.murmur.sidecar.store.EphemeralStore;
 import io.murmur.sidecar.store.Store;
 import io.murmur.sidecar.store.StoreException;
-import io.murmur.sidecar.telemetry.Signals;
+import io.murmur.sidecar.telemetry.AgentTelemetry;
 import io.murmur.sidecar.transport.EventLoops;
 import io.netty.channel.EventLoopGroup;
 import java.lang.System.Logger;
@@ -93,12 +93,12 @@ public final class Sidecar implements AutoCloseable {
         Handlers handlers = new Handlers();
         List<Observer> all = new ArrayList<>(observers);
         Features features = new Features(config, heap, troubles, handlers, all);
-        Signals signals = null;
+        AgentTelemetry signals = null;
         Node node = null;
         Sidecar sidecar = null;
         try {
             if (config.telemetry().told()) {
-                signals = new Signals(config, store.owner().id(), version, troubles);
+                signals = new AgentTelemetry(config, store.owner().id(), version, troubles);
                 all.add(signals);
             }
             node = Node.start(config, keyring, store, loop.next(), all, troubles);
@@ -210,7 +210,7 @@ public final class Sidecar implements AutoCloseable {
             Features features,
             Runnable agent,
             Handlers handlers,
-            @Nullable Signals signals,
+            @Nullable AgentTelemetry signals,
             EventLoopGroup loop) {
         void close() {
             for (Feature feature : features.all().reversed()) {

@@ -158,7 +158,7 @@ public final class Catalogue implements Observer {
                 service(place, version, value),
                 place.name.equals(TAGS) && facts != null ? tags.share(facts.tags()) : null,
                 conditions.share(AgentCondition.read(entry)),
-                place.name.equals(ABSENT) && facts != null ? Absences.read(facts) : null);
+                place.name.equals(ABSENT) && facts != null ? DeadMemberReports.read(facts) : null);
     }
 
     /**

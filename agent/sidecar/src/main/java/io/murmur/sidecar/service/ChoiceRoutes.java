@@ -8,6 +8,7 @@ import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Documents;
@@ -15,7 +16,6 @@ import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Parameter.Choice;
 import io.murmur.sidecar.http.Parameter.Range;
 import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
@@ -61,7 +61,7 @@ public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
                 .tells(ChosenAgentsDocument.class));
     }
 
-    private ApiResponse choose(ApiRequest request) throws Refused {
+    private ApiResponse choose(ApiRequest request) throws ApiException {
         Map<Criterion, Integer> weights = weights(request.text(BY));
         String task = request.text(TASK);
         boolean apart = request.choice(SPREAD).equals("zone");
@@ -97,7 +97,7 @@ public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
         return (double) score / Criterion.BEST;
     }
 
-    private static Map<Criterion, Integer> weights(@Nullable String by) throws Refused {
+    private static Map<Criterion, Integer> weights(@Nullable String by) throws ApiException {
         Map<Criterion, Integer> weights = new EnumMap<>(Criterion.class);
         for (String part : by == null ? List.<String>of() : Arrays.asList(by.split(",", -1))) {
             Matcher weighted = WEIGHTED.matcher(part.strip());
@@ -105,7 +105,7 @@ public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
             if (weight < 1
                     || weight > ChoiceWish.WEIGHT_MAX
                     || weights.put(Criterion.valueOf(weighted.group(1).toUpperCase(Locale.ROOT)), weight) != null) {
-                throw new Refused(
+                throw new ApiException(
                         Problem.badRequest("by must be load, latency or both, each once, with weights from 1 to "
                                 + ChoiceWish.WEIGHT_MAX + " such as load:3,latency"));
             }

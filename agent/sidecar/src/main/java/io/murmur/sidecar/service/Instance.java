@@ -1,9 +1,9 @@
 package io.murmur.sidecar.service;
 
 import io.murmur.config.CheckSpec;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.IpLiteral;
 import io.murmur.config.ServiceSpec;
-import io.murmur.config.Span;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.Bytes;
 import java.net.InetAddress;
@@ -101,8 +101,8 @@ public record Instance(
                 span(facts, "within", none.within()));
     }
 
-    private static Span span(Facts facts, String name, Span standard) {
+    private static ConfigDuration span(Facts facts, String name, ConfigDuration standard) {
         String text = facts.value(name);
-        return text.isEmpty() ? standard : Span.parse(text);
+        return text.isEmpty() ? standard : ConfigDuration.parse(text);
     }
 }

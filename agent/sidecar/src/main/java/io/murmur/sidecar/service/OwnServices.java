@@ -1,6 +1,6 @@
 package io.murmur.sidecar.service;
 
-import io.murmur.config.ServiceKnobs;
+import io.murmur.config.ServiceConfig;
 import io.murmur.config.ServiceSpec;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
@@ -86,7 +86,7 @@ final class OwnServices implements AutoCloseable {
      */
     synchronized CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws ServiceRefusal {
         if (!services.containsKey(service.label()) && !hasRoom()) {
-            throw new ServiceRefusal(Reason.MANY, "an agent has up to " + ServiceKnobs.SERVICES_MAX + " services");
+            throw new ServiceRefusal(Reason.MANY, "an agent has up to " + ServiceConfig.SERVICES_MAX + " services");
         }
         Own before = services.get(service.label());
         Own own = add(service, true);
@@ -109,7 +109,7 @@ final class OwnServices implements AutoCloseable {
     }
 
     synchronized boolean hasRoom() {
-        return services.size() < ServiceKnobs.SERVICES_MAX;
+        return services.size() < ServiceConfig.SERVICES_MAX;
     }
 
     /** Registers a service even if there are many: a configuration is limited by itself. */

@@ -14,6 +14,7 @@ import io.murmur.config.ServiceSpec;
 import io.murmur.config.TextFile;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Documents;
@@ -24,7 +25,6 @@ import io.murmur.sidecar.http.Parameter.Range;
 import io.murmur.sidecar.http.Parameter.Text;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Node;
@@ -121,7 +121,7 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         return ApiResponse.json(200, new ServicesDocument(all));
     }
 
-    private static Search search(ApiRequest request) throws Refused {
+    private static Search search(ApiRequest request) throws ApiException {
         return new Search(
                 TagRoutes.where(request),
                 request.choice(HEALTH).equals("any"),
@@ -139,7 +139,7 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
                 services.find(name, search).stream().map(InstanceDocument::of).toList());
     }
 
-    private ApiResponse watch(ApiRequest request) throws Refused {
+    private ApiResponse watch(ApiRequest request) throws ApiException {
         String name = name(request);
         Search search = search(request);
         long heartbeatNanos = node.config().api().heartbeat().nanos();
@@ -150,10 +150,10 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         });
     }
 
-    private ApiResponse targets(ApiRequest request) throws Refused {
+    private ApiResponse targets(ApiRequest request) throws ApiException {
         if (!node.hasJoined()) {
             // Prometheus keeps its targets after an error, but takes an empty list as true.
-            throw new Refused(Problem.of(ProblemKind.JOINING, "no seed has answered this agent yet"));
+            throw new ApiException(Problem.of(ProblemKind.JOINING, "no seed has answered this agent yet"));
         }
         List<String> names = request.all(SERVICE);
         return ApiResponse.json(
@@ -182,17 +182,17 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
 
     // --- the agent's own --------------------------------------------------------------------------------------------
 
-    private static String name(ApiRequest request) throws Refused {
+    private static String name(ApiRequest request) throws ApiException {
         return new String(request.key(), StandardCharsets.UTF_8);
     }
 
-    private static String label(ApiRequest request) throws Refused {
+    private static String label(ApiRequest request) throws ApiException {
         String name = name(request);
         String id = request.text(ID);
         return id == null || id.equals(name) ? name : name + "/" + id;
     }
 
-    private ApiResponse register(ApiRequest request) throws Refused {
+    private ApiResponse register(ApiRequest request) throws ApiException {
         ServiceSpec service = read(request);
         try {
             entries.made(services.register(service));
@@ -204,24 +204,24 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
                 return ApiResponse.json(200, InstanceDocument.of(one));
             }
         }
-        throw new Refused(Problem.of(ProblemKind.NOT_RUNNING, "the service was taken back meanwhile"));
+        throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the service was taken back meanwhile"));
     }
 
-    private static ServiceSpec read(ApiRequest request) throws Refused {
+    private static ServiceSpec read(ApiRequest request) throws ApiException {
         try {
             return ServiceSpec.read(name(request), TextFile.decode(request.body()));
         } catch (EncodingException e) {
-            throw new Refused(Problem.badRequest(e.about("the body")));
+            throw new ApiException(Problem.badRequest(e.about("the body")));
         } catch (ConfigException | IllegalArgumentException e) {
-            throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
         }
     }
 
-    private ApiResponse deregister(ApiRequest request) throws Refused {
+    private ApiResponse deregister(ApiRequest request) throws ApiException {
         try {
             CompletableFuture<@Nullable Outcome> writing = services.deregister(label(request));
             if (writing == null) {
-                throw new Refused(Problem.notFound("this agent has no service " + label(request)));
+                throw new ApiException(Problem.notFound("this agent has no service " + label(request)));
             }
             entries.made(writing);
             return ApiResponse.nothing();
@@ -230,19 +230,19 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         }
     }
 
-    private ApiResponse beat(ApiRequest request) throws Refused {
+    private ApiResponse beat(ApiRequest request) throws ApiException {
         if (!services.beat(label(request))) {
-            throw new Refused(Problem.notFound("this agent has no service " + label(request) + " with a ttl"));
+            throw new ApiException(Problem.notFound("this agent has no service " + label(request) + " with a ttl"));
         }
         return ApiResponse.nothing();
     }
 
-    private static Refused refused(ServiceRefusal refusal) {
+    private static ApiException refused(ServiceRefusal refusal) {
         ProblemKind kind = switch (refusal.reason()) {
             case REACH -> REACH;
             case FILE -> FILE;
             case MANY -> SERVICES;
         };
-        return new Refused(Problem.of(kind, String.valueOf(refusal.getMessage())));
+        return new ApiException(Problem.of(kind, String.valueOf(refusal.getMessage())));
     }
 }

@@ -38,7 +38,7 @@ public final class Services implements Feature {
     private final Nearness nearness;
     private final OwnEntries entries;
     private final OwnServices own;
-    private final Absences absences;
+    private final DeadMemberReports absences;
     private @Nullable Config followed;
     private Tags tags = Tags.NONE;
     private long looks;
@@ -54,7 +54,7 @@ public final class Services implements Feature {
         this.nearness = new Nearness(node);
         this.entries = new OwnEntries(node);
         this.own = new OwnServices(node, entries);
-        this.absences = new Absences(node, catalogue, entries);
+        this.absences = new DeadMemberReports(node, catalogue, entries);
         catalogue.learn(node.view().state());
     }
 

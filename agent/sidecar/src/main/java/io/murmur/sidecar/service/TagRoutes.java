@@ -7,11 +7,11 @@ import io.murmur.config.TextFile;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.service.ServiceDocuments.TagsDocument;
@@ -57,26 +57,26 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
     }
 
     /** Returns the conditions of a request on tags. */
-    public static List<Where> where(ApiRequest request) throws Refused {
+    public static List<Where> where(ApiRequest request) throws ApiException {
         try {
             return request.all(WHERE).stream()
                     .flatMap(text -> Where.parseAll(text).stream())
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
         }
     }
 
     /** Returns the agents that a request is for. */
-    public static Audience audience(ApiRequest request) throws Refused {
+    public static Audience audience(ApiRequest request) throws ApiException {
         String zone = request.text(ZONE);
         if (zone != null && (zone.isEmpty() || !Zone.isOne(zone))) {
-            throw new Refused(Problem.badRequest("zone must be labels between slashes, such as eu-west/1a"));
+            throw new ApiException(Problem.badRequest("zone must be labels between slashes, such as eu-west/1a"));
         }
         var _ = where(request); // throws if a condition makes no sense
         String where = String.join(",", request.all(WHERE));
         if (where.getBytes(StandardCharsets.UTF_8).length > Audience.WHERE_BYTES_MAX) {
-            throw new Refused(Problem.badRequest(
+            throw new ApiException(Problem.badRequest(
                     "the conditions on tags have up to " + Audience.WHERE_BYTES_MAX + " bytes together"));
         }
         return new Audience(zone == null ? Zone.NONE : new Zone(zone), where);
@@ -86,12 +86,12 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private ApiResponse change(UnaryOperator<Tags> change) throws Refused {
+    private ApiResponse change(UnaryOperator<Tags> change) throws ApiException {
         try {
             entries.made(services.retag(change));
             return document();
         } catch (IllegalArgumentException e) {
-            throw new Refused(Problem.badRequest(String.valueOf(e.getMessage())));
+            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
         }
     }
 

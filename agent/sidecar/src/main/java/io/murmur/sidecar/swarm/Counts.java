@@ -6,10 +6,10 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Counted;
 import io.murmur.sidecar.node.Node;
@@ -32,7 +32,7 @@ public final class Counts {
      *
      * @param key of an entry of the whole swarm, to count its holders as well; or null
      */
-    public CountDocument count(byte @Nullable [] key) throws Refused {
+    public CountDocument count(byte @Nullable [] key) throws ApiException {
         if (key != null) {
             entries.get(key, Scope.SWARM);
         }
@@ -40,15 +40,15 @@ public final class Counts {
             case Counted.Answered(Census census) -> document(census, key);
             case Counted.Flat _ -> flat(key);
             case Counted.Unanswered _ ->
-                throw new Refused(Problem.of(
+                throw new ApiException(Problem.of(
                         ProblemKind.UNCOUNTED, "no leader that knows how many we are; try again a little later"));
             case Counted.Busy _ ->
-                throw new Refused(Problem.of(
+                throw new ApiException(Problem.of(
                         ProblemKind.BUSY, "earlier questions wait for their answer; try again a little later"));
         };
     }
 
-    private CountDocument document(Census census, byte @Nullable [] key) throws Refused {
+    private CountDocument document(Census census, byte @Nullable [] key) throws ApiException {
         Summary summary = census.summary();
         View view = node.view();
         Entry entry = key == null ? null : entries.get(view, key, Scope.SWARM);
@@ -68,7 +68,7 @@ public final class Counts {
                 entry == null || !same ? null : Integer.valueOf(summary.holders()));
     }
 
-    private CountDocument flat(byte @Nullable [] key) throws Refused {
+    private CountDocument flat(byte @Nullable [] key) throws ApiException {
         View view = node.view();
         Entry entry = key == null ? null : entries.get(view, key, Scope.SWARM);
         return new CountDocument(

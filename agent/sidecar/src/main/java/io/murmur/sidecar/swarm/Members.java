@@ -3,10 +3,10 @@ package io.murmur.sidecar.swarm;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.Services;
@@ -49,17 +49,17 @@ final class Members {
      *
      * @param id in hexadecimal, as the list of members shows it
      */
-    MemberDocument forget(String id) throws Refused {
+    MemberDocument forget(String id) throws ApiException {
         Member member = find(id);
         if (member == null) {
-            throw new Refused(Problem.notFound("this agent knows no member with the id " + id
+            throw new ApiException(Problem.notFound("this agent knows no member with the id " + id
                     + "; in a hierarchical swarm only agents of the member's group know it"));
         }
         if (node.view().lifecycle() == Lifecycle.SILENT) {
-            throw new Refused(Entries.silent());
+            throw new ApiException(Entries.silent());
         }
         if (!Entries.patiently(node.dismiss(member.id()))) {
-            throw new Refused(Problem.of(
+            throw new ApiException(Problem.of(
                     ProblemKind.NOT_DEAD,
                     member.name() + " is " + Documents.lower(member.status())
                             + "; only a dead member can be forgotten, stop it first"));

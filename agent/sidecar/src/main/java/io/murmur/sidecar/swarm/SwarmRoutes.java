@@ -13,10 +13,10 @@ import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.EventStream;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.http.Route.Event;
 import io.murmur.sidecar.kv.RequestKeys;
@@ -97,11 +97,11 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services s
                         .refuses(FLAT, WATCHERS));
     }
 
-    private ApiResponse forget(ApiRequest request) throws Refused {
+    private ApiResponse forget(ApiRequest request) throws ApiException {
         return ApiResponse.json(200, new Members(node).forget(new String(request.key(), StandardCharsets.UTF_8)));
     }
 
-    private ApiResponse watchLeader(Trees trees) throws Refused {
+    private ApiResponse watchLeader(Trees trees) throws ApiException {
         trees.leadership(); // throws in a flat swarm, which has no leader
         return ApiResponse.stream(channel -> {
             LeaderWatch watch = new LeaderWatch(node, trees, new EventStream(channel));

@@ -8,10 +8,10 @@ import io.murmur.hierarchical.tree.Summary;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.node.Leadership;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
@@ -33,16 +33,16 @@ final class Trees {
         this.node = node;
     }
 
-    private static Refused flat() {
-        return new Refused(
+    private static ApiException flat() {
+        return new ApiException(
                 Problem.of(ProblemKind.FLAT, "its topology is flat; see swarm.topology of the configuration"));
     }
 
-    LeaderDocument leader() throws Refused {
+    LeaderDocument leader() throws ApiException {
         return leader(leadership());
     }
 
-    Leadership leadership() throws Refused {
+    Leadership leadership() throws ApiException {
         Leadership leadership = node.view().leadership();
         if (leadership == null) {
             throw flat();
@@ -61,7 +61,7 @@ final class Trees {
                 acts ? node.wallMillis(leadership.actsUntilNanos()) : null);
     }
 
-    TreeDocument tree() throws Refused {
+    TreeDocument tree() throws ApiException {
         View view = node.view();
         TreeView tree = view.tree();
         if (tree == null) {

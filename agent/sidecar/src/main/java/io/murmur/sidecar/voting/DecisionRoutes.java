@@ -18,9 +18,9 @@ import static io.murmur.sidecar.http.ProblemKind.WRITING;
 
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Node;
@@ -39,9 +39,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What the API does about decisions. */
-public record DecisionRoutes(Polls polls, Voters voters, Revocations revocations) implements Feature {
+public record DecisionRoutes(QuestionRequests polls, Voters voters, Revocations revocations) implements Feature {
     public static DecisionRoutes of(Node node, Entries entries) {
-        return new DecisionRoutes(new Polls(node, entries), new Voters(node, entries), new Revocations(node, entries));
+        return new DecisionRoutes(
+                new QuestionRequests(node, entries), new Voters(node, entries), new Revocations(node, entries));
     }
 
     @Override
@@ -130,7 +131,7 @@ public record DecisionRoutes(Polls polls, Voters voters, Revocations revocations
                         .refuses(NO_AUTHORITY, FORGED));
     }
 
-    private static String id(ApiRequest request) throws Refused {
+    private static String id(ApiRequest request) throws ApiException {
         return new String(request.key(), StandardCharsets.UTF_8);
     }
 }

@@ -4,14 +4,14 @@ import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.voting.DecisionDocuments.ChoiceDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.EpochDocument;
 import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
@@ -62,13 +62,13 @@ final class QuestionFinder {
     }
 
     /** Returns the question whose id begins so; null if there is none. */
-    static @Nullable Finding find(DecisionView view, String beginning) throws Refused {
+    static @Nullable Finding find(DecisionView view, String beginning) throws ApiException {
         String wanted = beginning.toLowerCase(Locale.ROOT);
         List<Finding> found = all(view).stream()
                 .filter(finding -> finding.id().hex().startsWith(wanted))
                 .toList();
         if (found.size() > 1 || wanted.isEmpty()) {
-            throw new Refused(Problem.badRequest(
+            throw new ApiException(Problem.badRequest(
                     found.size() + " questions have an id that begins with \"" + beginning + "\": write more of it"));
         }
         return found.isEmpty() ? null : found.getFirst();
@@ -107,7 +107,7 @@ final class QuestionFinder {
         Question question = asked == null ? null : asked.question();
         List<String> names = question == null ? List.of() : question.choices();
         VoterSet voters = founding(view, certificate).epoch().voterSet();
-        Founding now = view.founding();
+        SignedEpoch now = view.founding();
         boolean isOfTheseVoters = now != null
                 && now.epoch().naming() == founding(view, certificate).epoch().naming();
         List<Long> weights = new ArrayList<>();
@@ -127,7 +127,7 @@ final class QuestionFinder {
     }
 
     /** The voters that signed a certificate. */
-    static Founding founding(DecisionView view, Certificate certificate) {
+    static SignedEpoch founding(DecisionView view, Certificate certificate) {
         return Objects.requireNonNull(
                         view.epochs().get(certificate.block().epoch()), "without voters there is no result")
                 .founding();
@@ -147,7 +147,7 @@ final class QuestionFinder {
     }
 
     static @Nullable EpochDocument epoch(DecisionView view) {
-        Founding founding = view.founding();
+        SignedEpoch founding = view.founding();
         return founding == null ? null : epoch(founding.epoch(), view.self());
     }
 

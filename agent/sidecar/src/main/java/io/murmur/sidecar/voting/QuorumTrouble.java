@@ -4,7 +4,7 @@ import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
@@ -73,7 +73,7 @@ public final class QuorumTrouble {
 
     /** Call this once a second. It counts calls, so a pause of the agent raises no alarm. */
     public void look(View view, DecisionView decisions, long nowMillis) {
-        Founding founding = decisions.founding();
+        SignedEpoch founding = decisions.founding();
         if (founding == null || view.lifecycle() != Lifecycle.READY) {
             return;
         }

@@ -10,10 +10,10 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.AuthorityKey;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
@@ -25,12 +25,12 @@ import java.nio.charset.StandardCharsets;
 
 /** Tells the swarm which passports its authority has revoked. */
 record Revocations(Node node, Entries entries) {
-    RevocationDocument tell(byte[] body, Creation creation) throws Refused {
+    RevocationDocument tell(byte[] body, Creation creation) throws ApiException {
         new VotingNeeds(node).authority();
         Revocation revocation = read(body);
         Bytes authority = AuthorityKey.read(node.config().security().authority());
         if (!revocation.isBy(authority, new VoteSignatures(), new Hasher())) {
-            throw new Refused(Problem.of(
+            throw new ApiException(Problem.of(
                     ProblemKind.FORGED, "its signature is not that of the key in security.authority of this agent"));
         }
         byte[] key = Passports.key(node.publicKey(), revocation, new Hasher());
@@ -55,11 +55,12 @@ record Revocations(Node node, Entries entries) {
         return told != null && !revocation.covers(told);
     }
 
-    private static Revocation read(byte[] body) throws Refused {
+    private static Revocation read(byte[] body) throws ApiException {
         try {
             return SwarmFile.REVOCATION.parse(new String(body, StandardCharsets.UTF_8));
         } catch (SwarmFileException e) {
-            throw new Refused(Problem.badRequest("the body must be what `murmur ca revoke` makes: " + e.getMessage()));
+            throw new ApiException(
+                    Problem.badRequest("the body must be what `murmur ca revoke` makes: " + e.getMessage()));
         }
     }
 }

@@ -3,14 +3,14 @@ package io.murmur.sidecar.voting;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.Standing;
 import io.murmur.hierarchical.voting.proof.BegunEpoch;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.voting.DecisionDocuments.VoterChangeDocument;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
     VotersDocument describe() {
-        Founding founding = view.founding();
+        SignedEpoch founding = view.founding();
         return new VotersDocument(
                 QuestionFinder.epoch(view),
                 founding == null
@@ -106,8 +106,8 @@ record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
 
     /** Returns the public key of the voter with this name, or whose id begins so; null if there is none. */
     @Nullable
-    Bytes key(String wanted) throws Refused {
-        Founding founding = view.founding();
+    Bytes key(String wanted) throws ApiException {
+        SignedEpoch founding = view.founding();
         List<EpochVoter> voters =
                 founding == null ? List.of() : founding.epoch().voters();
         List<EpochVoter> found =
@@ -118,7 +118,7 @@ record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
                     .toList();
         }
         if (found.size() > 1) {
-            throw new Refused(Problem.badRequest(
+            throw new ApiException(Problem.badRequest(
                     found.size() + " voters are called \"" + wanted + "\": write the id, or more of it"));
         }
         return found.isEmpty() ? null : found.getFirst().key();

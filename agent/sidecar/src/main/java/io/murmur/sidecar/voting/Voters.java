@@ -2,7 +2,7 @@ package io.murmur.sidecar.voting;
 
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.BegunEpoch;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.hierarchical.voting.proof.Evidence;
@@ -14,9 +14,9 @@ import io.murmur.sidecar.authority.AuthorityKey;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
@@ -47,45 +47,45 @@ final class Voters {
         return new VoterFinder(node.decisions().view(), node.view(), isStalled);
     }
 
-    VotersDocument list() throws Refused {
+    VotersDocument list() throws ApiException {
         needs.authority();
         return finder().describe();
     }
 
     /** Returns what proves to the authority which voters there are now. */
-    TrailDocument trail() throws Refused {
+    TrailDocument trail() throws ApiException {
         needs.voters();
         DecisionView view = node.decisions().view();
         EpochTrail trail = view.trail(view.epochs().lastKey());
         if (trail == null) {
-            throw new Refused(Problem.notFound("this agent does not know yet how its voters came to vote"));
+            throw new ApiException(Problem.notFound("this agent does not know yet how its voters came to vote"));
         }
         return new TrailDocument(SwarmFile.VOTERS.text(trail));
     }
 
     /** Returns what proves that a voter lied. */
-    EvidenceDocument evidence(String voter) throws Refused {
+    EvidenceDocument evidence(String voter) throws ApiException {
         needs.voters();
         DecisionView view = node.decisions().view();
         Bytes key = finder().key(voter);
         if (key == null) {
-            throw new Refused(Problem.notFound("there is no voter \"" + voter + "\""));
+            throw new ApiException(Problem.notFound("there is no voter \"" + voter + "\""));
         }
         Evidence evidence = view.evidence().get(key);
         EpochTrail trail = evidence == null ? null : view.trail(evidence.epoch());
         if (evidence == null || trail == null) {
-            throw new Refused(Problem.notFound("this agent knows no evidence against voter \"" + voter + "\""));
+            throw new ApiException(Problem.notFound("this agent knows no evidence against voter \"" + voter + "\""));
         }
         return new EvidenceDocument(SwarmFile.EVIDENCE.text(new ProvenLie(trail, evidence)));
     }
 
     /** Tells the swarm its first voters, or others that take their place. */
-    EpochDocument found(byte[] body, Creation creation) throws Refused {
+    EpochDocument found(byte[] body, Creation creation) throws ApiException {
         needs.authority();
-        Founding founding = founding(body);
+        SignedEpoch founding = founding(body);
         Bytes authority = AuthorityKey.read(node.config().security().authority());
         if (!founding.isBy(authority, new VoteSignatures(), new Hasher())) {
-            throw new Refused(Problem.of(
+            throw new ApiException(Problem.of(
                     ProblemKind.FORGED, "its signature is not that of the key in security.authority of this agent"));
         }
         Epoch epoch = founding.epoch();
@@ -95,7 +95,7 @@ final class Voters {
         boolean isBegun = begun != null && begun.founding().epoch().hash().equals(epoch.hash());
         boolean isKnown = begun != null && begun.founding().equals(founding);
         if (named == null ? epoch.number() > 0 : !isBegun && !epoch.replaces(named)) {
-            throw new Refused(Problem.of(
+            throw new ApiException(Problem.of(
                     ProblemKind.FOUNDED,
                     named == null
                             ? "begin with the first voters, which this agent does not know"
@@ -117,11 +117,12 @@ final class Voters {
                 .orElse(-1);
     }
 
-    private static Founding founding(byte[] body) throws Refused {
+    private static SignedEpoch founding(byte[] body) throws ApiException {
         try {
             return SwarmFile.FOUNDING.parse(new String(body, StandardCharsets.UTF_8));
         } catch (SwarmFileException e) {
-            throw new Refused(Problem.badRequest("the body must be what `murmur ca found` makes: " + e.getMessage()));
+            throw new ApiException(
+                    Problem.badRequest("the body must be what `murmur ca found` makes: " + e.getMessage()));
         }
     }
 }

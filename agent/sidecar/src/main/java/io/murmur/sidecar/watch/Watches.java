@@ -13,11 +13,11 @@ import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 import io.murmur.protocol.ending.KeyEnds;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.feature.Feature;
+import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.EventStream;
 import io.murmur.sidecar.http.Parameter;
-import io.murmur.sidecar.http.Refused;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.http.Route.Event;
 import io.murmur.sidecar.kv.KeyPrefixes;
@@ -66,7 +66,7 @@ public final class Watches implements Feature {
         });
     }
 
-    private Wanted wanted(ApiRequest request) throws Refused {
+    private Wanted wanted(ApiRequest request) throws ApiException {
         KeyPrefixes begins = keys.prefixes(request);
         Scope scope = request.scope();
         long self = node.self().id();

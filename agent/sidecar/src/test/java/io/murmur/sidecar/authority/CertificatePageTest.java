@@ -10,7 +10,7 @@ import io.murmur.hierarchical.voting.epoch.Standing;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.CertificateCheck;
 import io.murmur.hierarchical.voting.proof.CertificateCheck.Finding;
-import io.murmur.hierarchical.voting.proof.DecisionRecord;
+import io.murmur.hierarchical.voting.proof.DecisionProof;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.protocol.manual.Page;
 import io.murmur.protocol.merkle.Hasher;
@@ -64,7 +64,7 @@ class CertificatePageTest {
                 new Standing(3, 2_000, 1_000, 700, -1, 0),
                 new Standing(4, 1_000, 1_000, 1_000, -1, 0));
         Epoch epoch = signed.epoch(null, WeightRule.BALANCED, QuorumLevel.TWO_THIRDS, standings);
-        DecisionRecord record =
+        DecisionProof record =
                 signed.record(epoch, List.of(), new int[] {1, 1, 0, 1, 2}, voter -> voter != 0 && voter != 2);
         assertTrue(example.contains(indented(SwarmFile.CERTIFICATE.text(record))));
         assertTrue(example.contains(indented(SwarmFile.AUTHORITY.text(signed.authority()))));

@@ -8,12 +8,12 @@ import io.murmur.hierarchical.voting.agreement.Vote;
 import io.murmur.hierarchical.voting.agreement.VoterReport;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.QuorumLevel;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.Standing;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.Certificate;
-import io.murmur.hierarchical.voting.proof.DecisionRecord;
+import io.murmur.hierarchical.voting.proof.DecisionProof;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.merkle.Hash;
@@ -77,8 +77,9 @@ final class SignedRecords {
         return new EpochTrail.Link(signed(block, before, _ -> true), next);
     }
 
-    DecisionRecord record(Epoch first, List<EpochTrail.Link> links, int[] answers, IntPredicate signs) {
-        EpochTrail trail = new EpochTrail(new Founding(first, authority.sign(Founding.subject(first, hasher))), links);
+    DecisionProof record(Epoch first, List<EpochTrail.Link> links, int[] answers, IntPredicate signs) {
+        EpochTrail trail =
+                new EpochTrail(new SignedEpoch(first, authority.sign(SignedEpoch.subject(first, hasher))), links);
         Epoch epoch = trail.end();
         byte[] key = OwnedKey.of(Hash.of(1, 2, 0, 0), "murmur/question/1".getBytes(StandardCharsets.UTF_8));
         Bytes question = new Question(QUESTION, Question.YES_OR_NO, MILLIS + 600_000).encode();
@@ -86,7 +87,7 @@ final class SignedRecords {
         Hash previous = Hash.of(6, 6, 6, 6);
         Block block =
                 Block.of(epoch.number(), 7, previous, MILLIS, List.of(result), VoterReport.NONE, Hash.ZERO, hasher);
-        return new DecisionRecord(trail, Bytes.of(key), question, signed(block, epoch, signs));
+        return new DecisionProof(trail, Bytes.of(key), question, signed(block, epoch, signs));
     }
 
     private Certificate signed(Block block, Epoch epoch, IntPredicate signs) {

@@ -3,9 +3,9 @@ package io.murmur.sidecar.event;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.HandlerSpec;
 import io.murmur.config.Occasion;
-import io.murmur.config.Span;
 import io.murmur.sidecar.process.Processes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class CommandRunTest {
     private static CommandRun.Result run(String within, String... command) throws Exception {
-        HandlerSpec handler = new HandlerSpec(Occasion.EVENT, "", List.of(command), Span.parse(within));
+        HandlerSpec handler = new HandlerSpec(Occasion.EVENT, "", List.of(command), ConfigDuration.parse(within));
         return CommandRun.of(handler, Occurrence.of(Occasion.EVENT, Map.of("name", "deploy")));
     }
 

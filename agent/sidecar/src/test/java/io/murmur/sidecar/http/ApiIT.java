@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
 import io.murmur.config.Size;
-import io.murmur.config.Span;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
@@ -43,17 +43,17 @@ class ApiIT {
 
     private static Sidecar start() {
         Config base = Config.DEFAULT;
-        Config config = base.with(
-                        new Config.Agent("it", new HostPort("127.0.0.1", 0), "", List.of(), Span.parse("100ms")))
+        Config config = base.with(new Config.Agent(
+                        "it", new HostPort("127.0.0.1", 0), "", List.of(), ConfigDuration.parse("100ms")))
                 .with(new Config.Api(
                         true,
                         new HostPort("127.0.0.1", 0),
                         false,
                         Size.parse("1MiB"),
-                        Span.parse("1s"),
+                        ConfigDuration.parse("1s"),
                         16,
                         2,
-                        Span.parse("15s")));
+                        ConfigDuration.parse("15s")));
         Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
         try {
             return Sidecar.start(config, keyring, "test", List.of());

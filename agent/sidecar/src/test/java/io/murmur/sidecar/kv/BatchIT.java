@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
-import io.murmur.config.Span;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
@@ -32,16 +32,17 @@ class BatchIT {
 
     private static Sidecar start() {
         Config config = Config.DEFAULT
-                .with(new Config.Agent("it", new HostPort("127.0.0.1", 0), "", List.of(), Span.parse("100ms")))
+                .with(new Config.Agent(
+                        "it", new HostPort("127.0.0.1", 0), "", List.of(), ConfigDuration.parse("100ms")))
                 .with(new Config.Api(
                         true,
                         new HostPort("127.0.0.1", 0),
                         false,
                         Config.DEFAULT.api().bodyMax(),
-                        Span.parse("1s"),
+                        ConfigDuration.parse("1s"),
                         16,
                         2,
-                        Span.parse("15s")));
+                        ConfigDuration.parse("15s")));
         try {
             Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
             return Sidecar.start(config, keyring, "test", List.of());

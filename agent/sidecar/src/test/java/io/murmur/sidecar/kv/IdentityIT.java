@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
-import io.murmur.config.Span;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
@@ -56,7 +56,7 @@ class IdentityIT {
         Config config = base.with(
                         new Config.Agent(name, ANY, "", seeds, base.agent().leave()))
                 .with(new Config.Store(
-                        folder.isEmpty() ? "" : directory.resolve(folder).toString(), Span.parse("100ms")))
+                        folder.isEmpty() ? "" : directory.resolve(folder).toString(), ConfigDuration.parse("100ms")))
                 .with(new Config.Api(true, ANY, false, api.bodyMax(), api.writeWait(), 16, 8, api.heartbeat()));
         Sidecar sidecar = Sidecar.start(config, keyring, "test", List.of());
         swarm.add(sidecar);

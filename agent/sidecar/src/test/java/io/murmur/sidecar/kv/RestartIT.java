@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.Config.Topology;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
-import io.murmur.config.Span;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
@@ -96,7 +96,7 @@ class RestartIT {
         Config config = base.with(new Config.Swarm("restart", Topology.HIERARCHICAL))
                 .with(new Config.Agent(
                         "agent-" + index, place, "", seeds, base.agent().leave()))
-                .with(new Config.Store(directory.resolve("agent-" + index).toString(), Span.parse("100ms")))
+                .with(new Config.Store(directory.resolve("agent-" + index).toString(), ConfigDuration.parse("100ms")))
                 .with(new Config.Api(true, ANY, false, api.bodyMax(), api.writeWait(), 16, 8, api.heartbeat()));
         return Sidecar.start(config, keyring, "test", List.of());
     }

@@ -9,8 +9,8 @@ import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.chain.DecisionView.Poll;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Nominee;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
 import io.murmur.hierarchical.voting.proof.BegunEpoch;
@@ -48,7 +48,7 @@ class DecisionLinesTest {
         Epoch epoch =
                 Epoch.named(null, 0, Hash.ZERO, WeightRule.BALANCED, List.of(new Nominee(BEN, 1, "ben")), new Hasher());
         return new DecisionView(
-                new TreeMap<>(Map.of(0, new BegunEpoch(new Founding(epoch, Bytes.NONE), null))),
+                new TreeMap<>(Map.of(0, new BegunEpoch(new SignedEpoch(epoch, Bytes.NONE), null))),
                 -1,
                 List.of(new Poll(asked(OPEN, openText), List.of(0L, 0L, 0L), 0)),
                 Map.of(),

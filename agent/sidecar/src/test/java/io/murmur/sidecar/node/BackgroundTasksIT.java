@@ -1,8 +1,8 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.Sockets;
-import io.murmur.config.Span;
 import io.murmur.protocol.roster.Address;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.store.DiskStore;
@@ -39,7 +39,7 @@ class BackgroundTasksIT {
                 saves.countDown();
                 return node.view().holdings();
             });
-            Config config = Config.DEFAULT.with(new Config.Store(directory.toString(), Span.parse("10ms")));
+            Config config = Config.DEFAULT.with(new Config.Store(directory.toString(), ConfigDuration.parse("10ms")));
             List<Address> none = List.of();
             tasks.begin(
                     node,

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.config.Config;
 import io.murmur.config.Config.Sync;
 import io.murmur.config.Config.WhenFailed;
-import io.murmur.config.Span;
+import io.murmur.config.ConfigDuration;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -77,6 +77,8 @@ class DurabilityTest {
 
     private Durability promise(Sync sync, WhenFailed whenFailed, Store store) {
         return new Durability(
-                new Config.Store("somewhere", Span.parse("1s"), sync, whenFailed, Span.parse("1h")), store, troubles);
+                new Config.Store("somewhere", ConfigDuration.parse("1s"), sync, whenFailed, ConfigDuration.parse("1h")),
+                store,
+                troubles);
     }
 }

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.node;
 
 import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
-import io.murmur.config.Span;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
@@ -83,7 +83,7 @@ public final class Party implements AutoCloseable {
                 api.bind(),
                 api.exposed(),
                 api.bodyMax(),
-                Span.parse("30s"),
+                ConfigDuration.parse("30s"),
                 api.watchHistory(),
                 api.watchersMax(),
                 api.heartbeat());

@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class SignsOfLifeTest {
-    private final SignsOfLife signs = new SignsOfLife();
+    private final HeartbeatDetector signs = new HeartbeatDetector();
     private final Map<Long, Long> versions = new HashMap<>();
 
     @Test

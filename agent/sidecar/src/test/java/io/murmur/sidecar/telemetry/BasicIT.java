@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.config.Config.Topology;
-import io.murmur.config.Span;
-import io.murmur.config.TelemetryKnobs;
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.testing.Program;
 import java.nio.file.Path;
 import java.util.Set;
@@ -36,7 +36,8 @@ class BasicIT {
             Program run = collector.start();
             try (Prometheus prometheus = Prometheus.start(folder, collector.metricsPort())) {
                 for (int i = 0; i < 2; i++) {
-                    swarm.join(new TelemetryKnobs(collector.endpoint(), Span.parse("500ms"), "", "", 1, 1, 1_000, 8));
+                    swarm.join(new TelemetryConfig(
+                            collector.endpoint(), ConfigDuration.parse("500ms"), "", "", 1, 1, 1_000, 8));
                 }
                 run.await("both know both", swarm::complete);
                 Set<String> asked = asked(prometheus);

@@ -3,8 +3,8 @@ package io.murmur.sidecar.telemetry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Span;
-import io.murmur.config.TelemetryKnobs;
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
 import io.murmur.telemetry.metric.MetricSet;
@@ -45,9 +45,9 @@ class NamesIT {
                 Observed swarm = new Observed()) {
             Program run = collector.start();
             for (MetricSet set : SETS) {
-                TelemetryKnobs both = new TelemetryKnobs(
+                TelemetryConfig both = new TelemetryConfig(
                         collector.endpoint(),
-                        Span.parse("500ms"),
+                        ConfigDuration.parse("500ms"),
                         "127.0.0.1:" + ports.get(swarm.agents().size()),
                         "",
                         1,

@@ -1,9 +1,9 @@
 package io.murmur.sidecar.telemetry;
 
 import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
-import io.murmur.config.Span;
-import io.murmur.config.TelemetryKnobs;
+import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
@@ -40,24 +40,24 @@ public final class Observed implements AutoCloseable {
     }
 
     /** Telemetry to a receiver, often, with everything followed. */
-    static TelemetryKnobs telling(OtlpReceiver receiver, double spanShare) {
-        return new TelemetryKnobs(receiver.endpoint(), Span.parse("100ms"), "", "", spanShare, 1, 1_000, 8);
+    static TelemetryConfig telling(OtlpReceiver receiver, double spanShare) {
+        return new TelemetryConfig(receiver.endpoint(), ConfigDuration.parse("100ms"), "", "", spanShare, 1, 1_000, 8);
     }
 
-    Sidecar join(TelemetryKnobs telemetry) throws Exception {
+    Sidecar join(TelemetryConfig telemetry) throws Exception {
         Config base = Config.DEFAULT;
         List<HostPort> seeds = agents.isEmpty()
                 ? List.of()
                 : List.of(new HostPort(
                         "127.0.0.1", agents.getFirst().node().self().address().port()));
         Config config = base.with(new Config.Swarm(base.swarm().id(), topology))
-                .with(new Config.Agent("agent-" + agents.size(), ANY, "", seeds, Span.parse("100ms")))
+                .with(new Config.Agent("agent-" + agents.size(), ANY, "", seeds, ConfigDuration.parse("100ms")))
                 .with(new Config.Api(
                         true,
                         ANY,
                         false,
                         base.api().bodyMax(),
-                        Span.parse("30s"),
+                        ConfigDuration.parse("30s"),
                         base.api().watchHistory(),
                         base.api().watchersMax(),
                         base.api().heartbeat()))

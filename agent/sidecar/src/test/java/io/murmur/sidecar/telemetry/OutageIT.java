@@ -3,8 +3,8 @@ package io.murmur.sidecar.telemetry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Span;
-import io.murmur.config.TelemetryKnobs;
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.TelemetryConfig;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.testing.Ports;
@@ -32,8 +32,8 @@ class OutageIT {
     private Path folder = Path.of("");
 
     private static void join(Observed swarm, Collector collector, String prometheus) throws Exception {
-        TelemetryKnobs telemetry =
-                new TelemetryKnobs(collector.endpoint(), Span.parse("500ms"), prometheus, "", 1, 1, 1_000, 8);
+        TelemetryConfig telemetry = new TelemetryConfig(
+                collector.endpoint(), ConfigDuration.parse("500ms"), prometheus, "", 1, 1, 1_000, 8);
         swarm.join(telemetry.with(MetricSet.ALL));
     }
 

@@ -2,8 +2,8 @@ package io.murmur.sidecar.telemetry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.config.Span;
-import io.murmur.config.TelemetryKnobs;
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.testing.Ports;
@@ -26,8 +26,8 @@ class OwnEndpointIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
             // with a slash at the end, as many write it
-            TelemetryKnobs both = new TelemetryKnobs(
-                    receiver.endpoint() + "/", Span.parse("100ms"), "127.0.0.1:" + port, "", 1, 1, 1_000, 8);
+            TelemetryConfig both = new TelemetryConfig(
+                    receiver.endpoint() + "/", ConfigDuration.parse("100ms"), "127.0.0.1:" + port, "", 1, 1, 1_000, 8);
             Sidecar agent = swarm.join(both);
             Observed.put(agent, "a", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
             receiver.await("a span", () -> !receiver.spans().isEmpty());

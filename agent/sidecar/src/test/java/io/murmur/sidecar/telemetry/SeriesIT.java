@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config.Topology;
-import io.murmur.config.Span;
-import io.murmur.config.TelemetryKnobs;
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.TelemetryConfig;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.telemetry.OtlpReceiver.Manner;
@@ -94,8 +94,8 @@ class SeriesIT {
         URI shown = URI.create("http://" + place + "/metrics");
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed(topology)) {
-            Sidecar agent =
-                    swarm.join(new TelemetryKnobs(receiver.endpoint(), Span.parse("100ms"), place, "", 1, 1, 1_000, 8));
+            Sidecar agent = swarm.join(
+                    new TelemetryConfig(receiver.endpoint(), ConfigDuration.parse("100ms"), place, "", 1, 1, 1_000, 8));
             swarm.join(Observed.telling(receiver, 1));
             receiver.await("both know both", swarm::complete);
             Set<String> before = Observed.series(shown);

@@ -3,8 +3,8 @@ package io.murmur.sidecar.telemetry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Span;
-import io.murmur.config.TelemetryKnobs;
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.telemetry.OtlpReceiver.Told;
 import io.murmur.telemetry.metric.MetricSet;
@@ -109,8 +109,8 @@ class TracingIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
             swarm.join(Observed.telling(receiver, 0));
-            TelemetryKnobs both = new TelemetryKnobs(
-                    receiver.endpoint(), Span.parse("100ms"), "127.0.0.1:" + port, "", 0, 1, 1_000, 8);
+            TelemetryConfig both = new TelemetryConfig(
+                    receiver.endpoint(), ConfigDuration.parse("100ms"), "127.0.0.1:" + port, "", 0, 1, 1_000, 8);
             swarm.join(both.with(MetricSet.ALL));
             receiver.await("all know all", swarm::complete);
             assertEquals(200, Observed.put(swarm.agents().getFirst(), "scraped", TRACEPARENT));
@@ -157,7 +157,8 @@ class TracingIT {
                 Observed swarm = new Observed()) {
             Path file = folder.resolve("otel.yaml");
             Files.writeString(file, declaration(receiver.endpoint()));
-            TelemetryKnobs declared = new TelemetryKnobs("", Span.parse("1s"), "", file.toString(), 1, 1, 1_000, 8);
+            TelemetryConfig declared =
+                    new TelemetryConfig("", ConfigDuration.parse("1s"), "", file.toString(), 1, 1, 1_000, 8);
             swarm.join(declared);
             swarm.join(declared);
             receiver.await("all know all", swarm::complete);

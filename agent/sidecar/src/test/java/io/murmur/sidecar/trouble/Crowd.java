@@ -1,9 +1,9 @@
 package io.murmur.sidecar.trouble;
 
 import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
 import io.murmur.config.HostPort;
-import io.murmur.config.Span;
-import io.murmur.config.TelemetryKnobs;
+import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
 import java.net.UnknownHostException;
@@ -34,7 +34,7 @@ final class Crowd implements AutoCloseable {
         Config config = Config.DEFAULT
                 .with(new Config.Swarm(SWARM, Config.Topology.HIERARCHICAL))
                 .with(new Config.Api(false, ANY, false, api.bodyMax(), api.writeWait(), 1, 0, api.heartbeat()))
-                .with(new TelemetryKnobs(collector, Span.parse("10s"), "", "", .01, 1, 10, 8));
+                .with(new TelemetryConfig(collector, ConfigDuration.parse("10s"), "", "", .01, 1, 10, 8));
         try {
             for (int i = 0; i < size; i++) {
                 Config.Agent agent = new Config.Agent(

@@ -1,7 +1,7 @@
 package io.murmur.telemetry.export;
 
-import io.murmur.telemetry.export.Reception.Kind;
-import io.murmur.telemetry.export.Reception.Sending;
+import io.murmur.telemetry.export.ExportListener.Kind;
+import io.murmur.telemetry.export.ExportListener.Sending;
 import io.opentelemetry.api.metrics.MeterProvider;
 import io.opentelemetry.exporter.internal.FailedExportException.HttpExportException;
 import io.opentelemetry.exporter.otlp.http.logs.OtlpHttpLogRecordExporter;
@@ -28,8 +28,8 @@ import java.util.Collection;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The exporters to an OTLP receiver over HTTP. A {@link Reception} hears whether the receiver takes the signals. */
-record Exporters(ExportSettings settings, Reception reception) {
+/** The exporters to an OTLP receiver over HTTP. A {@link ExportListener} hears whether the receiver takes the signals. */
+record Exporters(ExportSettings settings, ExportListener reception) {
     private static final InternalTelemetryVersion SELF = InternalTelemetryVersion.LATEST;
 
     SpanExporter spans(MeterProvider meters) {
@@ -99,7 +99,7 @@ record Exporters(ExportSettings settings, Reception reception) {
         };
     }
 
-    private record Spans(SpanExporter to, Reception reception) implements SpanExporter {
+    private record Spans(SpanExporter to, ExportListener reception) implements SpanExporter {
         @Override
         public CompletableResultCode export(Collection<SpanData> spans) {
             return watched(reception.begin(Kind.TRACES, spans.size()), to.export(spans));
@@ -116,7 +116,7 @@ record Exporters(ExportSettings settings, Reception reception) {
         }
     }
 
-    private record Logs(LogRecordExporter to, Reception reception) implements LogRecordExporter {
+    private record Logs(LogRecordExporter to, ExportListener reception) implements LogRecordExporter {
         @Override
         public CompletableResultCode export(Collection<LogRecordData> logs) {
             return watched(reception.begin(Kind.LOGS, logs.size()), to.export(logs));
@@ -133,7 +133,7 @@ record Exporters(ExportSettings settings, Reception reception) {
         }
     }
 
-    private record Metrics(MetricExporter to, Reception reception) implements MetricExporter {
+    private record Metrics(MetricExporter to, ExportListener reception) implements MetricExporter {
         @Override
         public CompletableResultCode export(Collection<MetricData> metrics) {
             reception.dropped(SdkMetrics.dropped(metrics));

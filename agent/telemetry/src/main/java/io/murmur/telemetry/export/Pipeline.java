@@ -1,6 +1,6 @@
 package io.murmur.telemetry.export;
 
-import io.murmur.telemetry.metric.Blanks;
+import io.murmur.telemetry.metric.EmptyHistograms;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.opentelemetry.api.OpenTelemetry;
@@ -47,9 +47,9 @@ public final class Pipeline implements AutoCloseable {
 
     private final OpenTelemetry openTelemetry;
     private final Optional<OpenTelemetrySdk> sdk;
-    private final Blanks blanks;
+    private final EmptyHistograms blanks;
 
-    private Pipeline(Optional<OpenTelemetrySdk> sdk, Blanks blanks) {
+    private Pipeline(Optional<OpenTelemetrySdk> sdk, EmptyHistograms blanks) {
         this.sdk = sdk;
         this.blanks = blanks;
         this.openTelemetry = sdk.<OpenTelemetry>map(open -> open).orElse(OpenTelemetry.noop());
@@ -57,7 +57,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Returns the pipeline of an agent that reports nothing. */
     public static Pipeline none() {
-        return new Pipeline(Optional.empty(), new Blanks());
+        return new Pipeline(Optional.empty(), new EmptyHistograms());
     }
 
     /** Returns the pipeline of an agent that sends its signals to an OTLP receiver. */
@@ -72,7 +72,7 @@ public final class Pipeline implements AutoCloseable {
      * @param settings null if there is no receiver
      */
     public static Pipeline of(@Nullable ExportSettings settings, AgentResource agent, List<MetricReader> readers) {
-        return of(settings, agent, readers, MetricSet.ALL, Reception.NONE);
+        return of(settings, agent, readers, MetricSet.ALL, ExportListener.NONE);
     }
 
     /**
@@ -86,8 +86,8 @@ public final class Pipeline implements AutoCloseable {
             AgentResource agent,
             List<MetricReader> readers,
             MetricSet set,
-            Reception reception) {
-        Blanks blanks = new Blanks();
+            ExportListener reception) {
+        EmptyHistograms blanks = new EmptyHistograms();
         Optional<Exporters> exporters = Optional.ofNullable(settings).map(given -> new Exporters(given, reception));
         OpenTelemetrySdk sdk = of(
                 exporters,
@@ -101,7 +101,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** The pipeline that somebody else has put together, with {@link DerivedIds}; closed with this one. */
     public static Pipeline of(OpenTelemetrySdk sdk) {
-        return new Pipeline(Optional.of(sdk), new Blanks());
+        return new Pipeline(Optional.of(sdk), new EmptyHistograms());
     }
 
     /**
@@ -111,7 +111,7 @@ public final class Pipeline implements AutoCloseable {
      */
     public static Pipeline otlp(
             ExportSettings settings, AgentResource agent, SpanProcessor spans, MetricProducer metrics) {
-        Exporters exporters = new Exporters(settings, Reception.NONE);
+        Exporters exporters = new Exporters(settings, ExportListener.NONE);
         return of(of(Optional.of(exporters), agent, List.of(), MetricSet.ALL, metrics, _ -> Optional.of(spans)));
     }
 
@@ -148,7 +148,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /** What tells histograms before they have a value. */
-    public Blanks blanks() {
+    public EmptyHistograms blanks() {
         return blanks;
     }
 
@@ -185,7 +185,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** The way of spans to an OTLP receiver, of which nothing is told. */
     public static SpanExporter spanExporter(ExportSettings settings) {
-        return new Exporters(settings, Reception.NONE).spans(MeterProvider.noop());
+        return new Exporters(settings, ExportListener.NONE).spans(MeterProvider.noop());
     }
 
     private static SpanProcessor batches(SpanExporter spans, MeterProvider meters) {

@@ -3,7 +3,7 @@ package io.murmur.telemetry.metric;
 import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.voting.chain.DecisionView;
 import io.murmur.hierarchical.voting.chain.DecisionView.Poll;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.schema.MurmurAttributes.QuestionState;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.telemetry.vocabulary.Series;
@@ -48,7 +48,7 @@ public final class DecisionGauges implements AutoCloseable {
     private void tell() {
         Supplier<DecisionView> known = decisions;
         DecisionView now = known == null ? DecisionView.NONE : known.get();
-        Founding founding = now.founding();
+        SignedEpoch founding = now.founding();
         if (founding != null) {
             VoterSet all = founding.epoch().voterSet();
             questions(now, all);

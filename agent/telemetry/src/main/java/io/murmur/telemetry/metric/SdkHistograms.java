@@ -1,6 +1,6 @@
 package io.murmur.telemetry.metric;
 
-import io.murmur.telemetry.metric.Blanks.Blank;
+import io.murmur.telemetry.metric.EmptyHistograms.Blank;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.DoubleHistogram;
 import io.opentelemetry.api.metrics.DoubleHistogramBuilder;
@@ -27,13 +27,13 @@ public final class SdkHistograms implements Histograms {
     /** Where the values of a series go, and what it is told as. */
     private record Series(Histogram histogram, Attributes told, Blank blank) {}
 
-    public SdkHistograms(Meter meter, MetricSet set, Blanks blanks) {
+    public SdkHistograms(Meter meter, MetricSet set, EmptyHistograms blanks) {
         all = Measure.ALL.stream()
                 .map(measure -> series(meter, set, blanks, measure))
                 .toList();
     }
 
-    private static List<@Nullable Series> series(Meter meter, MetricSet set, Blanks blanks, Measure measure) {
+    private static List<@Nullable Series> series(Meter meter, MetricSet set, EmptyHistograms blanks, Measure measure) {
         List<@Nullable Series> series = new ArrayList<>();
         Map<Attributes, Series> known = new HashMap<>();
         Histogram histogram = null;

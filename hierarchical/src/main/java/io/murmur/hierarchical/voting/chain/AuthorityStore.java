@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.voting.chain;
 
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import java.util.HexFormat;
@@ -29,7 +29,7 @@ public final class AuthorityStore implements DecisionStore {
     public Map<String, Bytes> open(Bytes authority, SignatureCheck signatures, Hasher hasher) {
         Map<String, Bytes> all = store.kept();
         String own = OF_AUTHORITY + HexFormat.of().formatHex(authority.toArray()) + "/";
-        Founding first = Epochs.first(all, hasher);
+        SignedEpoch first = Epochs.first(all, hasher);
         prefix = first == null || first.isBy(authority, signatures, hasher) ? "" : own;
         return select(all);
     }

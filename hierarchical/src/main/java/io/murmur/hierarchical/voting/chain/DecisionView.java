@@ -3,7 +3,7 @@ package io.murmur.hierarchical.voting.chain;
 import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
 import io.murmur.hierarchical.voting.proof.Ballot;
 import io.murmur.hierarchical.voting.proof.BegunEpoch;
@@ -61,13 +61,13 @@ public record DecisionView(
     }
 
     /** Returns the epoch that the agent is in; null as long as it knows of none. */
-    public @Nullable Founding founding() {
+    public @Nullable SignedEpoch founding() {
         return epochs.isEmpty() ? null : epochs.lastEntry().getValue().founding();
     }
 
     /** Returns the last epoch in which the authority named the voters; null as long as the agent knows of none. */
     public @Nullable Epoch named() {
-        Founding now = founding();
+        SignedEpoch now = founding();
         BegunEpoch named = now == null ? null : epochs.get(now.epoch().naming() * Epoch.CHANGES_MAX);
         return named == null ? null : named.founding().epoch();
     }
@@ -77,7 +77,7 @@ public record DecisionView(
         return EpochTrail.to(number, epochs);
     }
 
-    public static DecisionView of(Epochs epochs, Chain chain, Questions questions, Accusations accusations, int self) {
+    public static DecisionView of(Epochs epochs, Chain chain, Questions questions, EvidencePool accusations, int self) {
         List<Poll> open = new ArrayList<>();
         for (OpenQuestion question : questions.shown()) {
             open.add(poll(question, chain.voters(), self));

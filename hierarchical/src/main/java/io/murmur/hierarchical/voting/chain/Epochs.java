@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.voting.chain;
 
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.BegunEpoch;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.hierarchical.wire.RecordReader;
@@ -31,14 +31,14 @@ public final class Epochs {
     private static final int CERTIFICATE_BYTES_MAX = 0xFFFF;
 
     /** Those that the authority signed, or that have begun. */
-    private final Map<Hash, Founding> known = new LinkedHashMap<>();
+    private final Map<Hash, SignedEpoch> known = new LinkedHashMap<>();
 
     private final TreeMap<Integer, BegunEpoch> begun = new TreeMap<>();
 
     /** Goes on where the agent was before a restart. */
     public void recall(Map<String, Bytes> kept, Hasher hasher) {
         kept.forEach((name, bytes) -> {
-            Founding founding = name.startsWith(EPOCH) ? Founding.read(bytes, hasher) : null;
+            SignedEpoch founding = name.startsWith(EPOCH) ? SignedEpoch.read(bytes, hasher) : null;
             if (founding != null) {
                 known.put(founding.epoch().hash(), founding);
             }
@@ -46,7 +46,7 @@ public final class Epochs {
         kept.forEach((name, bytes) -> {
             if (name.startsWith(BEGUN)) {
                 RecordReader from = new RecordReader(bytes);
-                Founding founding = known.get(from.hash());
+                SignedEpoch founding = known.get(from.hash());
                 Bytes certificate = from.sized(CERTIFICATE_BYTES_MAX);
                 if (founding != null && from.isWhole()) {
                     begun.put(
@@ -57,12 +57,12 @@ public final class Epochs {
     }
 
     /** Returns the earliest signed epoch among stored records, or null. Its signature says which authority the records belong to. */
-    static @Nullable Founding first(Map<String, Bytes> kept, Hasher hasher) {
+    static @Nullable SignedEpoch first(Map<String, Bytes> kept, Hasher hasher) {
         return kept.entrySet().stream()
                 .filter(each -> each.getKey().startsWith(EPOCH))
-                .map(each -> Founding.read(each.getValue(), hasher))
+                .map(each -> SignedEpoch.read(each.getValue(), hasher))
                 .filter(Objects::nonNull)
-                .filter(Founding::isSigned)
+                .filter(SignedEpoch::isSigned)
                 .min(Comparator.comparingInt(each -> each.epoch().number()))
                 .orElse(null);
     }
@@ -76,13 +76,13 @@ public final class Epochs {
 
     /** Returns the epoch that the agent is in, or null. */
     @Nullable
-    public Founding current() {
+    public SignedEpoch current() {
         return begun.isEmpty() ? null : begun.lastEntry().getValue().founding();
     }
 
     /** Returns the epoch with this hash if the agent has heard of it, or null. */
     @Nullable
-    public Founding get(Hash hash) {
+    public SignedEpoch get(Hash hash) {
         return known.get(hash);
     }
 
@@ -91,9 +91,9 @@ public final class Epochs {
      *
      * @return what to keep of it on disk; nothing if the agent knew it
      */
-    public Map<String, Bytes> learn(Founding founding) {
+    public Map<String, Bytes> learn(SignedEpoch founding) {
         Epoch epoch = founding.epoch();
-        Founding before = known.get(epoch.hash());
+        SignedEpoch before = known.get(epoch.hash());
         if (before == null ? known.size() - begun.size() >= WAITING_MAX : before.isSigned() || !founding.isSigned()) {
             return Collections.emptyMap();
         }
@@ -110,7 +110,7 @@ public final class Epochs {
      * @param namedBy the certificate of the block that names it, or null
      * @return what to keep of it on disk
      */
-    public Map<String, Bytes> begin(Founding founding, @Nullable Certificate namedBy) {
+    public Map<String, Bytes> begin(SignedEpoch founding, @Nullable Certificate namedBy) {
         Epoch epoch = founding.epoch();
         begun.put(epoch.number(), new BegunEpoch(founding, namedBy));
         Bytes certificate = namedBy == null ? Bytes.NONE : namedBy.encode();
@@ -124,29 +124,29 @@ public final class Epochs {
      * count.
      */
     @Nullable
-    Founding next() {
+    SignedEpoch next() {
         return known.values().stream()
                 .filter(this::replacesPresent)
-                .max(Comparator.comparingLong((Founding each) -> each.epoch().millis())
+                .max(Comparator.comparingLong((SignedEpoch each) -> each.epoch().millis())
                         .thenComparing(each -> each.epoch().hash()))
                 .orElse(null);
     }
 
     /** Returns whether the authority has signed an epoch that may come next, even if it has signed a later one. */
     boolean mayFollow(Hash hash) {
-        Founding founding = known.get(hash);
+        SignedEpoch founding = known.get(hash);
         return founding != null && replacesPresent(founding);
     }
 
-    private boolean replacesPresent(Founding founding) {
-        Founding now = current();
+    private boolean replacesPresent(SignedEpoch founding) {
+        SignedEpoch now = current();
         BegunEpoch named = now == null ? null : begun.get(now.epoch().naming() * Epoch.CHANGES_MAX);
         return named != null && founding.epoch().replaces(named.founding().epoch());
     }
 
     /** Returns the epoch with this number, if it has begun; else null. */
     @Nullable
-    public Founding of(int number) {
+    public SignedEpoch of(int number) {
         BegunEpoch found = begun.get(number);
         return found == null ? null : found.founding();
     }

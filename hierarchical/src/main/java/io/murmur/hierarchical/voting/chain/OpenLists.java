@@ -3,7 +3,7 @@ package io.murmur.hierarchical.voting.chain;
 import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
@@ -57,7 +57,7 @@ public final class OpenLists {
     public void learnt(Entry entry) {
         Bytes key = Bytes.of(entry.keyBytes());
         OpenList list = OpenList.read(Bytes.of(entry.value()));
-        Founding of = list == null ? null : epochs.of(list.epoch());
+        SignedEpoch of = list == null ? null : epochs.of(list.epoch());
         lists.remove(key);
         if (list == null || of == null || list.voter() >= of.epoch().voters().size()) {
             return;
@@ -153,7 +153,7 @@ public final class OpenLists {
      */
     public void publish(Chain chain, Stream<OpenQuestion> undecided) {
         Block last = chain.block(chain.height() - 1);
-        Founding of = last == null ? null : epochs.of(last.epoch());
+        SignedEpoch of = last == null ? null : epochs.of(last.epoch());
         int self = of == null ? -1 : of.epoch().voter(publicKey);
         long checkpoint = checkpoint(chain);
         if (last == null || self < 0 || checkpoint <= checkpointBlocks) {

@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.voting.chain;
 
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.BegunEpoch;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.protocol.wire.Bytes;
@@ -20,11 +20,11 @@ public final class Republisher {
     private static final int OBSERVER_TURNS = 60;
 
     private final Bytes publicKey;
-    private final Notices notices;
+    private final ChainPublisher notices;
     private final Epochs epochs;
-    private final Accusations accusations;
+    private final EvidencePool accusations;
 
-    public Republisher(Bytes publicKey, Notices notices, Epochs epochs, Accusations accusations) {
+    public Republisher(Bytes publicKey, ChainPublisher notices, Epochs epochs, EvidencePool accusations) {
         this.publicKey = publicKey;
         this.notices = notices;
         this.epochs = epochs;
@@ -65,7 +65,7 @@ public final class Republisher {
         chain.certificates().tailMap(chain.recent()).values().stream()
                 .filter(certificate -> name.equals(DecisionNames.certificate(certificate.block())))
                 .forEach(this::publish);
-        Founding next = epochs.next();
+        SignedEpoch next = epochs.next();
         if (next != null && name.equals(DecisionNames.epoch(next.epoch()))) {
             publish(next);
         }
@@ -84,7 +84,7 @@ public final class Republisher {
 
     /** The voters may still wait for the present epoch, if its entry reached only agents without a vote. */
     private void publishAsObserver(String name) {
-        Founding current = epochs.current();
+        SignedEpoch current = epochs.current();
         if (current != null && name.equals(DecisionNames.epoch(current.epoch()))) {
             int voters = current.epoch().voters().size();
             notices.epoch(current, 1 + voters + Math.floorMod(publicKey.hashCode(), OBSERVER_TURNS));
@@ -98,7 +98,7 @@ public final class Republisher {
         }
     }
 
-    private void publish(Founding founding) {
+    private void publish(SignedEpoch founding) {
         int turn = turnFor(founding);
         if (turn > 0) {
             notices.epoch(founding, turn);
@@ -106,13 +106,13 @@ public final class Republisher {
     }
 
     /** Former voters take part for their own epoch, since the present ones may be the agents that lack it. */
-    private int turnFor(@Nullable Founding subject) {
+    private int turnFor(@Nullable SignedEpoch subject) {
         int present = turn(epochs.current());
         return present > 0 ? present : turn(subject);
     }
 
     /** Returns this agent's turn among the voters of an epoch, from 1; 0 if it is not one of them. */
-    private int turn(@Nullable Founding founding) {
+    private int turn(@Nullable SignedEpoch founding) {
         return founding == null ? 0 : 1 + founding.epoch().voter(publicKey);
     }
 }

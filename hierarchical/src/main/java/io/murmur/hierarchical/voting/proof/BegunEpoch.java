@@ -1,6 +1,6 @@
 package io.murmur.hierarchical.voting.proof;
 
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,4 +9,4 @@ import org.jspecify.annotations.Nullable;
  * @param founding the epoch, with the authority's signature if there is one
  * @param namedBy the certificate of the block behind which it began; null for the first, and for one that the authority named
  */
-public record BegunEpoch(Founding founding, @Nullable Certificate namedBy) {}
+public record BegunEpoch(SignedEpoch founding, @Nullable Certificate namedBy) {}

@@ -47,7 +47,7 @@ public final class CertificateCheck {
          *
          * @param result that of the question
          */
-        record Accepted(DecisionRecord decision, Question question, QuestionResult result) implements Finding {}
+        record Accepted(DecisionProof decision, Question question, QuestionResult result) implements Finding {}
 
         /** This proves nothing. */
         record Refused(Refusal why) implements Finding {}
@@ -59,9 +59,9 @@ public final class CertificateCheck {
         this.hasher = hasher;
     }
 
-    /** Checks the encoding of a {@link DecisionRecord} against the public key of an authority. */
+    /** Checks the encoding of a {@link DecisionProof} against the public key of an authority. */
     public Finding check(Bytes encoded, Bytes authority) {
-        DecisionRecord decision = DecisionRecord.read(encoded, hasher);
+        DecisionProof decision = DecisionProof.read(encoded, hasher);
         Question question = decision == null ? null : Question.read(decision.encodedQuestion());
         if (decision == null || question == null) {
             return new Finding.Refused(Refusal.UNREADABLE);
@@ -85,7 +85,7 @@ public final class CertificateCheck {
      * Returns whether a decision that {@link #check} accepted can be trusted although former voters keep their keys. Its signers
      * must have more than a third of the present weight, so that one is honest, unless the authority named them later.
      */
-    public static boolean isByPresentVoters(DecisionRecord decision, Epoch present) {
+    public static boolean isByPresentVoters(DecisionProof decision, Epoch present) {
         Epoch deciding = decision.trail().end();
         VoterSet voters = present.voterSet();
         long weight = decision.certificate().precommits().stream()
@@ -120,7 +120,7 @@ public final class CertificateCheck {
         return null;
     }
 
-    private static Finding answers(DecisionRecord decision, Question question, QuestionResult result) {
+    private static Finding answers(DecisionProof decision, Question question, QuestionResult result) {
         int voters = decision.trail().end().voters().size();
         int choices = question.choices().size();
         boolean named = result.choice() <= choices

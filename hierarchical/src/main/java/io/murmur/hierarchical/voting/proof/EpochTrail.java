@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.voting.proof;
 
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.wire.RecordReader;
 import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Hasher;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param start the signed one
  * @param links the epochs behind it, up to the last
  */
-public record EpochTrail(Founding start, List<Link> links) {
+public record EpochTrail(SignedEpoch start, List<Link> links) {
     private static final int EPOCH_BYTES_MAX = 0xFFFF;
 
     /**
@@ -33,7 +33,7 @@ public record EpochTrail(Founding start, List<Link> links) {
         List<Link> links = new ArrayList<>();
         for (Map.Entry<Integer, BegunEpoch> each :
                 begun.headMap(number, true).descendingMap().entrySet()) {
-            Founding founding = each.getValue().founding();
+            SignedEpoch founding = each.getValue().founding();
             Certificate namedBy = each.getValue().namedBy();
             if (founding.isSigned()) {
                 return new EpochTrail(founding, List.copyOf(links.reversed()));
@@ -61,7 +61,7 @@ public record EpochTrail(Founding start, List<Link> links) {
 
     /** Reads a trail; null if there is none. {@link CertificateCheck} says whether it is true. */
     static @Nullable EpochTrail read(RecordReader from, Hasher hasher) {
-        Founding start = Founding.read(from.sized(EPOCH_BYTES_MAX), hasher);
+        SignedEpoch start = SignedEpoch.read(from.sized(EPOCH_BYTES_MAX), hasher);
         List<Link> links = new ArrayList<>();
         for (int left = from.u16(); left > 0; left--) {
             Certificate certificate = Certificate.read(from.bytes(from.u32()), hasher);

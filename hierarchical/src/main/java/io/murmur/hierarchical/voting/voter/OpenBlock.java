@@ -14,9 +14,9 @@ import io.murmur.hierarchical.voting.agreement.Step;
 import io.murmur.hierarchical.voting.agreement.VoterState;
 import io.murmur.hierarchical.voting.chain.Chain;
 import io.murmur.hierarchical.voting.chain.DecisionSettings;
+import io.murmur.hierarchical.voting.chain.NextEpoch;
 import io.murmur.hierarchical.voting.chain.OpenQuestion;
 import io.murmur.hierarchical.voting.chain.Questions;
-import io.murmur.hierarchical.voting.chain.Successors;
 import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -56,7 +56,7 @@ public final class OpenBlock implements AgreementHost {
         boolean isUrgent(long millis);
 
         /** Returns what a new block should say about voters. */
-        Successors.Plan plan(long millis);
+        NextEpoch.Plan plan(long millis);
 
         /** Judges what a proposed block says about voters. */
         Judgement judge(Block block);
@@ -144,7 +144,7 @@ public final class OpenBlock implements AgreementHost {
         if (results.isEmpty() && !around.isUrgent(millis)) {
             return null;
         }
-        Successors.Plan plan = around.plan(millis);
+        NextEpoch.Plan plan = around.plan(millis);
         return Block.of(
                 chain.epoch().number(),
                 chain.height(),

@@ -13,8 +13,8 @@ import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.agreement.Vote;
 import io.murmur.hierarchical.voting.agreement.VoterReport;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Nominee;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.hierarchical.voting.proof.CertificateCheck.Finding;
 import io.murmur.hierarchical.voting.proof.CertificateCheck.Refusal;
@@ -64,29 +64,29 @@ class CertificateCheckTest {
         return vote.signed(by.sign(vote.subject(epoch.hash(), hasher)));
     }
 
-    private DecisionRecord signed(Block block, int... voters) {
+    private DecisionProof signed(Block block, int... voters) {
         List<Vote> precommits = IntStream.of(voters)
                 .mapToObj(voter -> precommit(block, voter, keys.get(voter)))
                 .toList();
         return record(new Certificate(block, ROUND, precommits));
     }
 
-    private DecisionRecord record(Certificate certificate) {
-        Founding founding = new Founding(epoch, AUTHORITY.sign(Founding.subject(epoch, hasher)));
-        return new DecisionRecord(new EpochTrail(founding, List.of()), KEY, QUESTION.encode(), certificate);
+    private DecisionProof record(Certificate certificate) {
+        SignedEpoch founding = new SignedEpoch(epoch, AUTHORITY.sign(SignedEpoch.subject(epoch, hasher)));
+        return new DecisionProof(new EpochTrail(founding, List.of()), KEY, QUESTION.encode(), certificate);
     }
 
-    private DecisionRecord good() {
+    private DecisionProof good() {
         return signed(block(0, result(1, 1, 2, 1, 0, 1, 1)), 0, 2, 3, 5, 6);
     }
 
-    private void assertRefused(Refusal why, DecisionRecord decision) {
+    private void assertRefused(Refusal why, DecisionProof decision) {
         assertEquals(new Finding.Refused(why), check.check(decision.encode(), AUTHORITY.publicKey()));
     }
 
     @Test
     void acceptsWhatFiveOfSevenSigned() {
-        DecisionRecord good = good();
+        DecisionProof good = good();
         Finding.Accepted accepted =
                 assertInstanceOf(Finding.Accepted.class, check.check(good.encode(), AUTHORITY.publicKey()));
         assertEquals(good, accepted.decision());
@@ -173,9 +173,9 @@ class CertificateCheckTest {
 
     @Test
     void refusesTheAnswerToAnotherQuestion() {
-        DecisionRecord good = good();
+        DecisionProof good = good();
         Bytes other = new Question("roll out v3?", QUESTION.choices(), QUESTION.endMillis()).encode();
-        assertRefused(Refusal.OTHER_QUESTION, new DecisionRecord(good.trail(), KEY, other, good.certificate()));
+        assertRefused(Refusal.OTHER_QUESTION, new DecisionProof(good.trail(), KEY, other, good.certificate()));
     }
 
     @Test

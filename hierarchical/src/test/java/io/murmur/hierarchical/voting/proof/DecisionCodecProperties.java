@@ -19,7 +19,7 @@ import io.murmur.hierarchical.voting.agreement.VoterReport;
 import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.voting.agreement.VoterState;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.DecisionCodec.Content;
 import io.murmur.hierarchical.voting.voter.VoterStateCodec;
 import io.murmur.protocol.merkle.Hash;
@@ -122,7 +122,7 @@ class DecisionCodecProperties {
         assertDoesNotThrow(() -> DecisionCodec.read(bytes, hasher));
         assertDoesNotThrow(() -> VoterStateCodec.read(bytes, hasher));
         assertDoesNotThrow(() -> Certificate.read(bytes, hasher));
-        assertDoesNotThrow(() -> Founding.read(bytes, hasher));
+        assertDoesNotThrow(() -> SignedEpoch.read(bytes, hasher));
         assertDoesNotThrow(() -> Question.read(bytes));
     }
 

@@ -5,7 +5,7 @@ import io.murmur.config.ConfigException;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.SocketCourier;
+import io.murmur.sidecar.cli.base.SocketTransport;
 import io.murmur.sidecar.run.Preflight;
 import java.io.Closeable;
 import java.io.IOException;
@@ -47,7 +47,7 @@ final class MachineCheck {
     static String api(Config config) {
         Config.Api api = config.api();
         if (!api.socket().isEmpty() && (!api.enabled() || Files.isWritable(Path.of(api.socket())))) {
-            return SocketCourier.SCHEME + api.socket();
+            return SocketTransport.SCHEME + api.socket();
         }
         boolean everywhere = Set.of("0.0.0.0", "::").contains(api.bind().host());
         String there = everywhere ? "127.0.0.1" : api.bind().host();

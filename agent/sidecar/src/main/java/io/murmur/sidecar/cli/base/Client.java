@@ -1,8 +1,8 @@
 package io.murmur.sidecar.cli.base;
 
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.cli.base.Courier.Answer;
-import io.murmur.sidecar.cli.base.Courier.Question;
+import io.murmur.sidecar.cli.base.ApiTransport.Request;
+import io.murmur.sidecar.cli.base.ApiTransport.Response;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import java.io.IOException;
@@ -31,7 +31,7 @@ public final class Client {
 
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
 
-    private final Courier courier;
+    private final ApiTransport courier;
     private final String base;
     private final String token;
 
@@ -40,12 +40,12 @@ public final class Client {
      *
      * @param api the address of its API; {@code http://} may be left out
      * @param token that it asks for; empty if there is none
-     * @param authorities see {@link Courier#to}
+     * @param authorities see {@link ApiTransport#to}
      */
     public Client(String api, String token, String authorities) {
-        String address = api.contains("://") || api.startsWith(SocketCourier.SCHEME) ? api : "http://" + api;
+        String address = api.contains("://") || api.startsWith(SocketTransport.SCHEME) ? api : "http://" + api;
         this.base = address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
-        this.courier = Courier.to(base, authorities);
+        this.courier = ApiTransport.to(base, authorities);
         if (token.chars().anyMatch(character -> character <= ' ')) {
             throw new Failure(
                     Failure.MISUSE, "a token is one word; this may be the file of the agent, and not your token");
@@ -74,7 +74,7 @@ public final class Client {
 
     /** Returns what an agent says of its health, good or bad. */
     public String health() {
-        Answer answer = ask("GET", "/v1/health", null, Map.of(), PATIENCE);
+        Response answer = ask("GET", "/v1/health", null, Map.of(), PATIENCE);
         byte[] body = read(answer);
         if (answer.status() != 200 && answer.status() != 503) {
             throw failure(answer.status(), body);
@@ -101,7 +101,7 @@ public final class Client {
 
     /** Writes an entry and returns its version. */
     public String put(String path, byte[] value) {
-        Answer answer = ask("PUT", path, value, Map.of(), PATIENCE);
+        Response answer = ask("PUT", path, value, Map.of(), PATIENCE);
         good(answer);
         return answer.tag().replace("\"", "");
     }
@@ -127,7 +127,7 @@ public final class Client {
     public InputStream stream(String path, String lastId, Duration idleTimeout) {
         Duration timeout = base.startsWith("unix:") ? Duration.ZERO : idleTimeout;
         Map<String, String> headers = lastId.isEmpty() ? Map.of() : Map.of("Last-Event-ID", lastId);
-        Answer answer = ask("GET", path, null, headers, timeout);
+        Response answer = ask("GET", path, null, headers, timeout);
         if (answer.status() != 200) {
             throw failure(answer.status(), read(answer));
         }
@@ -140,7 +140,7 @@ public final class Client {
      * @throws IOException only if {@code out} fails
      */
     public long download(String path, OutputStream out) throws IOException {
-        Answer answer = ask("POST", path, new byte[0], Map.of(), DOWNLOAD_TIMEOUT);
+        Response answer = ask("POST", path, new byte[0], Map.of(), DOWNLOAD_TIMEOUT);
         if (answer.status() != 200) {
             throw failure(answer.status(), read(answer));
         }
@@ -162,14 +162,14 @@ public final class Client {
         }
     }
 
-    private Answer ask(
+    private Response ask(
             String method, String path, byte @Nullable [] body, Map<String, String> headers, Duration patience) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         if (!token.isEmpty()) {
             all.put("Authorization", "Bearer " + token);
         }
         try {
-            return courier.ask(new Question(method, path, body == null ? null : Bytes.of(body), all, patience));
+            return courier.ask(new Request(method, path, body == null ? null : Bytes.of(body), all, patience));
         } catch (IOException e) {
             throw failure(e);
         } catch (IllegalArgumentException e) {
@@ -180,7 +180,7 @@ public final class Client {
         }
     }
 
-    private byte[] read(Answer answer) {
+    private byte[] read(Response answer) {
         try (InputStream body = answer.body()) {
             return body.readAllBytes();
         } catch (IOException e) {
@@ -188,7 +188,7 @@ public final class Client {
         }
     }
 
-    private byte[] good(Answer answer) {
+    private byte[] good(Response answer) {
         byte[] body = read(answer);
         if (answer.status() >= 300) {
             throw failure(answer.status(), body);

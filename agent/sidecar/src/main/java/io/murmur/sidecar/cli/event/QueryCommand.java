@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.event;
 
-import io.murmur.config.Span;
+import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
@@ -56,7 +56,7 @@ public final class QueryCommand extends ApiCommand {
 
     private Duration patience() {
         try {
-            return Duration.ofNanos(Span.parse(within).nanos());
+            return Duration.ofNanos(ConfigDuration.parse(within).nanos());
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new Failure(Failure.MISUSE, "--within must be a time such as 500ms or 2s, not " + within);
         }

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.ledger;
 
-import io.murmur.config.Span;
+import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
@@ -39,8 +39,8 @@ final class LedgerSessionsCommand extends ApiCommand {
     private static void print(SessionsDocument all, PrintWriter out) {
         Table table = new Table("SESSION", "AGENT", "TTL");
         all.sessions()
-                .forEach(
-                        one -> table.row(one.session(), one.owner(), new Span(one.ttlMillis() * 1_000_000).toString()));
+                .forEach(one -> table.row(
+                        one.session(), one.owner(), new ConfigDuration(one.ttlMillis() * 1_000_000).toString()));
         table.print(out);
     }
 }

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.ledger;
 
-import io.murmur.config.Span;
+import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
@@ -62,7 +62,8 @@ final class LedgerWatchCommand extends ApiCommand {
 
     private Duration idleTimeout() {
         try {
-            Duration timeout = Duration.ofNanos(Span.parse(idleTimeout).nanos());
+            Duration timeout =
+                    Duration.ofNanos(ConfigDuration.parse(idleTimeout).nanos());
             if (timeout.toSeconds() >= 1 && timeout.compareTo(Duration.ofHours(1)) <= 0) {
                 return timeout;
             }

@@ -2,8 +2,8 @@ package io.murmur.sidecar.cli.voting;
 
 import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.Authority;
@@ -76,7 +76,7 @@ final class CaFoundCommand implements Callable<Integer> {
                     Failure.NO, "a swarm has up to " + Epoch.VOTERS_MAX + " voters, and these are " + voters.size());
         }
         Path file = out != null ? out : Path.of(present == null ? "founding.epoch" : "next.epoch");
-        Founding founding = authority.found(voters, rule, present == null ? null : before(authority, present));
+        SignedEpoch founding = authority.found(voters, rule, present == null ? null : before(authority, present));
         try {
             SwarmFile.FOUNDING.create(file, founding);
         } catch (FileAlreadyExistsException e) {
@@ -89,7 +89,7 @@ final class CaFoundCommand implements Callable<Integer> {
     }
 
     private static Epoch before(Authority authority, Path file) throws SwarmFileException {
-        Founding before = SwarmFile.FOUNDING.read(file);
+        SignedEpoch before = SwarmFile.FOUNDING.read(file);
         if (!authority.hasSigned(before)) {
             throw new Failure(Failure.NO, file + " is not signed by this authority");
         }

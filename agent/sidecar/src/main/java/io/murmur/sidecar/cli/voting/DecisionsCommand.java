@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.voting;
 
-import io.murmur.config.Span;
+import io.murmur.config.ConfigDuration;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
@@ -63,7 +63,7 @@ public final class DecisionsCommand extends ApiCommand {
 
     private Duration patience() {
         try {
-            return Duration.ofNanos(Span.parse(wait).nanos());
+            return Duration.ofNanos(ConfigDuration.parse(wait).nanos());
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new Failure(Failure.MISUSE, "--wait must be a time such as 30s");
         }

@@ -14,11 +14,11 @@ import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.agreement.Vote;
 import io.murmur.hierarchical.voting.agreement.VoterReport;
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.voting.epoch.Founding;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import io.murmur.hierarchical.voting.proof.Certificate;
-import io.murmur.hierarchical.voting.proof.DecisionRecord;
+import io.murmur.hierarchical.voting.proof.DecisionProof;
 import io.murmur.hierarchical.voting.proof.EpochTrail;
 import io.murmur.hierarchical.voting.proof.Question;
 import io.murmur.protocol.merkle.Hash;
@@ -105,7 +105,7 @@ class AuthorityCommandsTest {
 
     /** Five of the seven sign that six chose the first answer. */
     private void decide(String name) throws IOException {
-        Founding founding = SwarmFile.FOUNDING.read(folder.resolve("founding.epoch"));
+        SignedEpoch founding = SwarmFile.FOUNDING.read(folder.resolve("founding.epoch"));
         Epoch epoch = founding.epoch();
         Bytes key = Bytes.of(new byte[] {1});
         Bytes question = new Question("roll out\u001B[2J v2", Question.YES_OR_NO, 1_000).encode();
@@ -125,7 +125,7 @@ class AuthorityCommandsTest {
         }
         SwarmFile.CERTIFICATE.create(
                 folder.resolve(name),
-                new DecisionRecord(
+                new DecisionProof(
                         new EpochTrail(founding, List.of()), key, question, new Certificate(block, 0, precommits)));
     }
 

@@ -1,0 +1,68 @@
+package io.murmur.config;
+
+import io.murmur.protocol.membership.MembershipSettings;
+
+/** The settings of membership; {@link MembershipSettings} explains each. */
+public record MembershipConfig(
+        ConfigDuration probeInterval,
+        ConfigDuration probeTimeout,
+        int indirectProbes,
+        double suspicionScale,
+        double suspicionFactorMax,
+        int confirmations,
+        int eagerProbes,
+        int awarenessMax,
+        ConfigDuration joinRetry,
+        ConfigDuration healInterval,
+        ConfigDuration forget,
+        int membersMax)
+        implements Config.Section {
+    static final MembershipConfig DEFAULT = of(MembershipSettings.lan());
+
+    public MembershipConfig {
+        Check.that(
+                probeTimeout.nanos() >= 1_000_000 && 2 * probeTimeout.nanos() <= probeInterval.nanos(),
+                "probeTimeout must be at least 1ms, and twice it must fit probeInterval");
+        Check.that(suspicionScale > 0, "suspicionScale must be above 0");
+        Check.that(suspicionFactorMax >= 1, "suspicionFactorMax must be at least 1");
+        Check.that(membersMax >= 1, "membersMax must be at least 1");
+        Check.that(
+                indirectProbes >= 0 && confirmations >= 0 && eagerProbes >= 0 && awarenessMax >= 0,
+                "indirectProbes, confirmations, eagerProbes and awarenessMax cannot be negative");
+        Check.that(
+                joinRetry.nanos() >= 1_000_000 && healInterval.nanos() >= 1_000_000,
+                "joinRetry and healInterval must be at least 1ms");
+    }
+
+    private static MembershipConfig of(MembershipSettings s) {
+        return new MembershipConfig(
+                new ConfigDuration(s.probeIntervalNanos()),
+                new ConfigDuration(s.probeTimeoutNanos()),
+                s.indirectProbes(),
+                s.suspicionScale(),
+                s.suspicionFactorMax(),
+                s.confirmations(),
+                s.eagerProbes(),
+                s.awarenessMax(),
+                new ConfigDuration(s.joinRetryNanos()),
+                new ConfigDuration(s.healIntervalNanos()),
+                new ConfigDuration(s.forgetNanos()),
+                s.membersMax());
+    }
+
+    MembershipSettings settings() {
+        return new MembershipSettings(
+                probeInterval.nanos(),
+                probeTimeout.nanos(),
+                indirectProbes,
+                suspicionScale,
+                suspicionFactorMax,
+                confirmations,
+                eagerProbes,
+                awarenessMax,
+                joinRetry.nanos(),
+                healInterval.nanos(),
+                forget.nanos(),
+                membersMax);
+    }
+}

@@ -1,0 +1,133 @@
+package io.murmur.config;
+
+import io.murmur.hierarchical.election.ElectionSettings;
+import io.murmur.hierarchical.group.FormationSettings;
+import io.murmur.hierarchical.group.HierarchySettings;
+import io.murmur.hierarchical.spread.SpreadSettings;
+import io.murmur.hierarchical.wire.ElectionMessage;
+import io.murmur.hierarchical.wire.Ids;
+
+/**
+ * The settings of the tree of groups; {@link FormationSettings}, {@link ElectionSettings} and {@link SpreadSettings} explain
+ * each. All others keep the values for a local network.
+ *
+ * @param priority this agent's priority in elections; the other settings should be equal on all agents
+ */
+public record TreeConfig(
+        int groupMax,
+        int groupMin,
+        ConfigDuration report,
+        ConfigDuration vanished,
+        ConfigDuration orphan,
+        ConfigDuration near,
+        ConfigDuration forget,
+        int priority,
+        ConfigDuration heartbeat,
+        ConfigDuration lease,
+        double clockDrift,
+        ConfigDuration candidacy,
+        int handOverMargin,
+        ConfigDuration handOverAfter,
+        int payloadsMax,
+        int datagramsMax,
+        int copies,
+        ConfigDuration resend)
+        implements Config.Section {
+    static final TreeConfig DEFAULT = of(HierarchySettings.lan());
+
+    /** Checks each setting here, so that the message has its name. The kernel checks how they fit together. */
+    public TreeConfig {
+        Check.that(groupMax >= 4 && groupMax <= Ids.MAX, "groupMax must be 4 to " + Ids.MAX);
+        Check.that(groupMin >= 0 && groupMin <= groupMax / 2, "groupMin must be 0 to half of groupMax");
+        Check.that(
+                report.nanos() >= 1_000_000 && vanished.nanos() >= report.nanos() && orphan.nanos() >= report.nanos(),
+                "report must be at least 1ms, vanished and orphan not below it");
+        Check.that(forget.nanos() >= vanished.nanos(), "forget must not be below vanished");
+        Check.that(
+                priority >= 0 && priority <= ElectionMessage.PRIORITY_MAX,
+                "priority must be 0 to " + ElectionMessage.PRIORITY_MAX);
+        Check.that(copies >= 1 && copies <= 16 && payloadsMax >= 1, "copies must be 1 to 16, payloadsMax at least 1");
+        Check.that(datagramsMax >= payloadsMax, "datagramsMax must be at least payloadsMax");
+        Check.that(resend.nanos() >= 1_000_000, "resend must be at least 1ms");
+        election(heartbeat, lease, clockDrift, candidacy, handOverMargin, handOverAfter);
+    }
+
+    private static TreeConfig of(HierarchySettings s) {
+        return new TreeConfig(
+                s.formation().groupMax(),
+                s.formation().groupMin(),
+                new ConfigDuration(s.formation().reportNanos()),
+                new ConfigDuration(s.formation().vanishedNanos()),
+                new ConfigDuration(s.formation().orphanNanos()),
+                new ConfigDuration(s.formation().nearNanos()),
+                new ConfigDuration(s.formation().forgetNanos()),
+                s.priority(),
+                new ConfigDuration(s.election().heartbeatNanos()),
+                new ConfigDuration(s.election().leaseNanos()),
+                s.election().clockDrift(),
+                new ConfigDuration(s.election().candidacyNanos()),
+                s.election().handOverMargin(),
+                new ConfigDuration(s.election().handOverAfterNanos()),
+                s.spread().payloadsMax(),
+                s.spread().datagramsMax(),
+                s.spread().copies(),
+                new ConfigDuration(s.spread().resendNanos()));
+    }
+
+    /** Returns the kernel's settings for an agent with this gossip interval. */
+    HierarchySettings settings(ConfigDuration interval) {
+        FormationSettings formation = FormationSettings.lan();
+        return new HierarchySettings(
+                spread(),
+                election(heartbeat, lease, clockDrift, candidacy, handOverMargin, handOverAfter),
+                new FormationSettings(
+                        groupMax,
+                        groupMin,
+                        report.nanos(),
+                        vanished.nanos(),
+                        orphan.nanos(),
+                        near.nanos(),
+                        forget.nanos(),
+                        formation.tellings(),
+                        formation.relays()),
+                priority,
+                interval.nanos());
+    }
+
+    private SpreadSettings spread() {
+        SpreadSettings lan = SpreadSettings.lan();
+        return new SpreadSettings(
+                payloadsMax,
+                datagramsMax,
+                copies,
+                lan.starters(),
+                resend.nanos(),
+                lan.attemptsMax(),
+                lan.announcements(),
+                lan.announcementNanos(),
+                lan.waitingMax(),
+                lan.announcedMax(),
+                lan.directMax());
+    }
+
+    private static ElectionSettings election(
+            ConfigDuration heartbeat,
+            ConfigDuration lease,
+            double clockDrift,
+            ConfigDuration candidacy,
+            int margin,
+            ConfigDuration handOverAfter) {
+        ElectionSettings lan = ElectionSettings.lan();
+        return new ElectionSettings(
+                heartbeat.nanos(),
+                lease.nanos(),
+                clockDrift,
+                candidacy.nanos(),
+                lan.stepNanos(),
+                lan.spreadNanos(),
+                margin,
+                handOverAfter.nanos(),
+                lan.directMax(),
+                lan.collectNanos());
+    }
+}

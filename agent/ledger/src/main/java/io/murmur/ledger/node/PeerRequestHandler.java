@@ -1,0 +1,125 @@
+package io.murmur.ledger.node;
+
+import io.murmur.ledger.api.LedgerException;
+import io.murmur.ledger.api.LedgerProof;
+import io.murmur.ledger.backup.ReplicaAdmin;
+import io.murmur.ledger.link.AdminRequest;
+import io.murmur.ledger.link.PeerReply;
+import io.murmur.ledger.link.PeerRequest;
+import io.murmur.ledger.placement.LedgerPeer;
+import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.ShardReplica;
+import io.murmur.ledger.state.ChangeFeed;
+import io.murmur.ledger.state.CommandBatch;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/** Answers the requests of other agents, and those of this one if it leads. It never blocks its caller. */
+final class PeerRequestHandler {
+    private static final int WAITING_MAX = 16_384;
+
+    private final NodeContext node;
+    private final LedgerFounding founding;
+    private final Semaphore room = new Semaphore(WAITING_MAX);
+    private volatile List<ReplicaSlot> slots = List.of();
+    private volatile List<ReplicaAdmin> admins = List.of();
+
+    PeerRequestHandler(NodeContext node, LedgerFounding founding) {
+        this.node = node;
+        this.founding = founding;
+    }
+
+    /** Must be called before {@link #serve}. */
+    void administer(List<ReplicaAdmin> all) {
+        admins = all;
+    }
+
+    void serve(List<ReplicaSlot> all) {
+        slots = all;
+    }
+
+    CompletableFuture<PeerReply> answer(PeerRequest request) {
+        if (!request.to().equals(node.self().id())) {
+            return decline("another member has its address now");
+        }
+        return switch (request.body()) {
+            case PeerRequest.ShowCharter _ -> CompletableFuture.completedFuture(founding.showCharter());
+            case PeerRequest.Pledge pledge -> aside(() -> founding.pledge(pledge));
+            case PeerRequest.Invite invite -> atSlot(request, slot -> aside(() -> slot.invite(invite)));
+            case PeerRequest.Dismiss dismiss -> atSlot(request, slot -> aside(() -> slot.dismiss(dismiss)));
+            case PeerRequest.Submit(CommandBatch parcel) -> atLeader(request, replica -> replica.submit(parcel));
+            case PeerRequest.Follow(String prefix, long after) ->
+                atLeader(request, replica -> aside(() -> new PeerReply.Changes(replica.follow(prefix, after))));
+            case PeerRequest.Prove wish -> atLeader(request, replica -> aside(() -> prove(replica, wish)));
+            case PeerRequest.Inspect _ -> atSlot(request, slot -> aside(() -> ShardInspector.reply(node, slot)));
+            case PeerRequest.Admin(AdminRequest admin) ->
+                atSlot(request, slot -> aside(() -> admins.get(slot.shard()).answer(admin)));
+        };
+    }
+
+    private static PeerReply prove(ShardReplica replica, PeerRequest.Prove wish) {
+        LedgerProof proof = replica.readTree(wish.position(), tree -> tree.prove(wish.key()));
+        if (proof.root().position() < wish.position()) {
+            return new PeerReply.Declined("it is behind");
+        }
+        if (wish.version() == 0 || wish.version() == proof.value().version()) {
+            return new PeerReply.Proven(proof);
+        }
+        ChangeFeed.Numbered write = replica.read(state -> state.written(wish.key(), wish.version()));
+        return new PeerReply.Proven(replica.readTree(0, tree -> tree.prove(write)));
+    }
+
+    private CompletableFuture<PeerReply> atSlot(
+            PeerRequest request, Function<ReplicaSlot, CompletableFuture<PeerReply>> action) {
+        boolean known =
+                request.ledger().equals(node.file().ledger()) && request.shard() >= 0 && request.shard() < slots.size();
+        return known
+                ? action.apply(slots.get(request.shard()))
+                : decline(node.self().name() + " has not joined this ledger");
+    }
+
+    private CompletableFuture<PeerReply> atLeader(
+            PeerRequest request, Function<ShardReplica, CompletableFuture<PeerReply>> action) {
+        return atSlot(
+                request,
+                slot -> slot.leading()
+                        .map(action)
+                        .map(reply -> reply.thenCompose(admins.get(slot.shard())::afterHolds))
+                        .orElseGet(() -> redirect(slot)));
+    }
+
+    private static CompletableFuture<PeerReply> redirect(ReplicaSlot slot) {
+        Optional<LedgerPeer> leader =
+                slot.replica().flatMap(replica -> replica.group().leader());
+        return leader.isEmpty()
+                ? decline("it has no leader")
+                : CompletableFuture.completedFuture(new PeerReply.Elsewhere(leader.get()));
+    }
+
+    private CompletableFuture<PeerReply> aside(Callable<PeerReply> work) {
+        if (!room.tryAcquire()) {
+            return decline("too many requests wait at " + node.self().name());
+        }
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return work.call();
+                    } catch (LedgerException e) {
+                        return new PeerReply.Rejected(e.reason(), e.getMessage());
+                    } catch (Exception e) {
+                        return new PeerReply.Declined(RaftHost.describe(e));
+                    } finally {
+                        room.release();
+                    }
+                },
+                Thread::startVirtualThread);
+    }
+
+    private static CompletableFuture<PeerReply> decline(String why) {
+        return CompletableFuture.completedFuture(new PeerReply.Declined(why));
+    }
+}

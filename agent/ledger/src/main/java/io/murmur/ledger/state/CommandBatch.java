@@ -1,0 +1,20 @@
+package io.murmur.ledger.state;
+
+import java.util.List;
+
+/**
+ * The commands that one agent sends to a shard together. A sender has one parcel under way, and repeats it unchanged.
+ *
+ * @param sender chosen at random at each start
+ * @param sequence higher than that of the sender's earlier parcels
+ */
+public record CommandBatch(long sender, long sequence, List<ShardCommand> commands, List<String> traces) {
+
+    public int weight() {
+        int weight = 32 + 3 * StepRules.TRACE_CHARS_MAX * traces.size();
+        for (ShardCommand command : commands) {
+            weight += command.weight();
+        }
+        return weight;
+    }
+}

@@ -1,0 +1,98 @@
+package io.murmur.sidecar.event;
+
+import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.event.Audience;
+import io.murmur.protocol.event.EventRing;
+import io.murmur.protocol.event.Inquiry;
+import io.murmur.protocol.event.SwarmEvent;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.event.EventDocuments.EventDocument;
+import io.murmur.sidecar.http.ApiException;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.node.Condition;
+import io.murmur.sidecar.node.Creation;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.service.OwnLifetime;
+import io.murmur.sidecar.service.TagRoutes;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Sends events in the agent's name. */
+final class EventRequests {
+    private final Node node;
+    private final Entries entries;
+    private final long restMillis;
+
+    /** When each place of the ring was written, by the clock that is never set. */
+    private final Map<Bytes, Long> sentNanos = new HashMap<>();
+
+    private final long beganNanos;
+
+    EventRequests(Node node, Entries entries) {
+        this.node = node;
+        this.entries = entries;
+        this.beganNanos = node.nowNanos();
+        this.restMillis =
+                EventRing.REST_INTERVALS * node.config().gossip().interval().nanos() / 1_000_000;
+    }
+
+    /** Sends an event. */
+    ApiResponse send(ApiRequest request) throws ApiException {
+        SwarmEvent event = event(request, TagRoutes.audience(request), null);
+        Entry sent = send(event, request.creation());
+        return ApiResponse.json(200, EventDocument.of(event, sent, 0)).wrote(sent);
+    }
+
+    /** Sends a query. */
+    void send(ApiRequest request, Audience audience, Inquiry inquiry) throws ApiException {
+        var _ = send(event(request, audience, inquiry), request.creation());
+    }
+
+    static String name(ApiRequest request) throws ApiException {
+        return new String(request.key(), StandardCharsets.UTF_8);
+    }
+
+    private static SwarmEvent event(ApiRequest request, Audience audience, @Nullable Inquiry inquiry)
+            throws ApiException {
+        String name = name(request);
+        if (!SwarmEvent.isName(name)) {
+            throw new ApiException(Problem.badRequest(
+                    "the name has 1 to " + SwarmEvent.NAME_BYTES_MAX + " bytes, without control characters"));
+        }
+        if (request.body().length > SwarmEvent.PAYLOAD_BYTES_MAX) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.VALUE_SIZE,
+                    "up to " + SwarmEvent.PAYLOAD_BYTES_MAX
+                            + " bytes; write a longer text under a key, and name the key here"));
+        }
+        return new SwarmEvent(name, Bytes.of(request.body()), audience, inquiry);
+    }
+
+    /** Writes one event after another, since each needs a place of its own. */
+    private synchronized Entry send(SwarmEvent event, Creation creation) throws ApiException {
+        long nowMillis = node.wallMillis(node.nowNanos());
+        EventRing.Turn turn = EventRing.next(node.view().state(), node.writer(), nowMillis, restMillis, new Hasher());
+        // versions run ahead of a wall clock that is slow or was set back, and that must not prolong the rest
+        long restedMillis = (node.nowNanos() - sentNanos.getOrDefault(turn.key(), beganNanos)) / 1_000_000;
+        long waitMillis = Math.min(turn.waitMillis(), restMillis - restedMillis);
+        if (waitMillis > 0) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.EVENTS,
+                    "its last " + EventRing.PLACES + " events still spread; the next one can go in " + waitMillis
+                            + " ms"));
+        }
+        Lifetime lifetime = OwnLifetime.ofEvent(node.config());
+        Entry sent = entries.put(turn.key().toArray(), event.encode(), Scope.SWARM, lifetime, Condition.NONE, creation);
+        sentNanos.put(turn.key(), node.nowNanos());
+        return sent;
+    }
+}

@@ -1,0 +1,123 @@
+package io.murmur.sidecar.event;
+
+import io.murmur.config.ConfigDuration;
+import io.murmur.protocol.event.Audience;
+import io.murmur.protocol.event.Inquiry;
+import io.murmur.protocol.roster.Member;
+import io.murmur.sidecar.event.EventDocuments.QueryDocument;
+import io.murmur.sidecar.event.EventDocuments.ReplyDocument;
+import io.murmur.sidecar.http.ApiException;
+import io.murmur.sidecar.http.ApiRequest;
+import io.murmur.sidecar.http.ApiResponse;
+import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Parameter;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.node.Inquiries;
+import io.murmur.sidecar.node.Inquiries.Answer;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.service.TagRoutes;
+import io.murmur.sidecar.swarm.Counts;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Asks queries in the agent's name, and waits for the answers. */
+final class QueryRequests {
+    static final Parameter WITHIN = new Parameter(
+            "within", false, "How long to wait for answers, such as `500ms`. At most `1m`.", Parameter.Text.ANY, "2s");
+
+    /** The most agents that are asked. In a larger swarm a share of them is, so that the answers do not flood this agent. */
+    private static final int ASKED_MAX = 1_000;
+
+    private static final ConfigDuration WITHIN_MAX = ConfigDuration.parse("1m");
+
+    private final Node node;
+    private final EventRequests posting;
+    private final Counts counts;
+    private final Audience.Tags tags;
+    private final SecureRandom random = new SecureRandom();
+
+    QueryRequests(Node node, EventRequests posting, Counts counts, Audience.Tags tags) {
+        this.tags = tags;
+        this.node = node;
+        this.posting = posting;
+        this.counts = counts;
+    }
+
+    ApiResponse ask(ApiRequest request) throws ApiException {
+        int withinMillis = within(String.valueOf(request.text(WITHIN)));
+        Audience audience = TagRoutes.audience(request);
+        List<Member> known = known(audience);
+        int live = node.config().hierarchical() ? counts.count(null).live() : known.size();
+        int oneOf = Math.max(1, Math.ceilDiv(live, ASKED_MAX));
+        Inquiry inquiry = new Inquiry(node.self().address(), random.nextLong(), withinMillis, oneOf);
+        List<Member> asked =
+                known.stream().filter(member -> inquiry.asks(member.id())).toList();
+        // the members of other groups are not known here, so nobody can tell when the last of them has answered
+        Integer number = !node.config().hierarchical()
+                ? Integer.valueOf(asked.size())
+                : audience.equals(Audience.ALL) && oneOf == 1 ? Integer.valueOf(live) : null;
+        try (Inquiries.Gathering gathering = gather(inquiry, number)) {
+            posting.send(request, audience, inquiry);
+            return ApiResponse.json(200, document(EventRequests.name(request), number, gathering.await(node, asked)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
+        }
+    }
+
+    private Inquiries.Gathering gather(Inquiry inquiry, @Nullable Integer asked) throws ApiException {
+        try {
+            return node.inquiries().gather(inquiry, asked == null ? Integer.MAX_VALUE : asked);
+        } catch (IllegalStateException e) {
+            throw new ApiException(Problem.of(ProblemKind.EVENTS, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static int within(String text) throws ApiException {
+        try {
+            ConfigDuration within = ConfigDuration.parse(text);
+            if (within.nanos() >= 1_000_000 && within.nanos() <= WITHIN_MAX.nanos()) {
+                return (int) (within.nanos() / 1_000_000);
+            }
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            // refused below
+        }
+        throw new ApiException(Problem.badRequest("within must be a time such as 500ms, from 1ms to " + WITHIN_MAX));
+    }
+
+    /** Returns the live members of this agent's group that a query is for. */
+    private List<Member> known(Audience audience) {
+        List<Member> known = new ArrayList<>();
+        node.view().roster().forEach(member -> {
+            if (member.status().live() && audience.includes(member, tags)) {
+                known.add(member);
+            }
+        });
+        return known;
+    }
+
+    private QueryDocument document(String name, @Nullable Integer asked, List<Answer> answers) {
+        List<ReplyDocument> replies = answers.stream()
+                .map(this::reply)
+                .sorted(Comparator.comparing((ReplyDocument reply) -> String.valueOf(reply.agent()))
+                        .thenComparing(ReplyDocument::id))
+                .toList();
+        return new QueryDocument(name, asked, replies.size(), replies);
+    }
+
+    private ReplyDocument reply(Answer answer) {
+        Member member = node.view().roster().find(answer.from());
+        byte[] bytes = answer.text().toArray();
+        String text = Documents.text(bytes);
+        return new ReplyDocument(
+                member == null ? null : member.name(),
+                Documents.hex(answer.from()),
+                text,
+                text == null ? Documents.base64(bytes) : null,
+                answer.afterNanos() / 1_000_000);
+    }
+}

@@ -1,0 +1,46 @@
+package io.murmur.sidecar.node;
+
+import io.murmur.config.Config;
+import io.murmur.hierarchical.agent.FlatSwarm;
+import io.murmur.hierarchical.agent.Hierarchy;
+import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.hierarchical.tree.KnownTree;
+import io.murmur.hierarchical.voting.Decisions;
+import io.murmur.hierarchical.voting.chain.DecisionSettings;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.authority.AuthorityKey;
+import io.murmur.sidecar.security.VoteSignatures;
+import io.murmur.sidecar.store.Store;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the protocol that an agent runs beside gossip, as its configuration wants it: groups, decisions, both or nothing. */
+final class ExtensionFactory {
+    private final Store store;
+    private final VoteSignatures signatures = new VoteSignatures();
+    private final Bytes authority;
+
+    private ExtensionFactory(Store store, Bytes authority) {
+        this.store = store;
+        this.authority = authority;
+    }
+
+    static Extension.Factory of(Config config, Store store) {
+        String authority = config.security().authority();
+        ExtensionFactory deciding =
+                authority.isEmpty() ? null : new ExtensionFactory(store, AuthorityKey.read(authority));
+        if (config.hierarchical()) {
+            return local -> groups(config, store, local, deciding == null ? null : deciding.decisions(local));
+        }
+        return deciding == null ? Extension.Factory.NONE : local -> new FlatSwarm(deciding.decisions(local));
+    }
+
+    private static Extension groups(Config config, Store store, AgentContext local, @Nullable Decisions decisions) {
+        return new Hierarchy(local, config.hierarchy(), KnownTree.NONE, store.keeper(), ValueInterner.NONE, decisions);
+    }
+
+    private Decisions decisions(AgentContext local) {
+        return new Decisions(local, DecisionSettings.LOCAL, store.owner(), signatures, authority, store.decisions());
+    }
+}

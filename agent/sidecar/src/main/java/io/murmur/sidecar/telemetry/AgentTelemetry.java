@@ -1,0 +1,221 @@
+package io.murmur.sidecar.telemetry;
+
+import io.murmur.config.Config;
+import io.murmur.config.HostPort;
+import io.murmur.config.TelemetryConfig;
+import io.murmur.protocol.host.Event;
+import io.murmur.schema.MurmurAttributes;
+import io.murmur.schema.MurmurAttributes.AgentTrouble;
+import io.murmur.sidecar.access.TrustedCertificates;
+import io.murmur.sidecar.dns.DnsServer;
+import io.murmur.sidecar.event.Handlers;
+import io.murmur.sidecar.health.Trouble;
+import io.murmur.sidecar.health.Troubles;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.node.Observer;
+import io.murmur.sidecar.node.PatternWatch;
+import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.security.Opening;
+import io.murmur.sidecar.service.Services;
+import io.murmur.telemetry.LedgerSignals;
+import io.murmur.telemetry.RequestSignals;
+import io.murmur.telemetry.Telemetry;
+import io.murmur.telemetry.export.AgentResource;
+import io.murmur.telemetry.export.CollectorNames;
+import io.murmur.telemetry.export.ExportListener;
+import io.murmur.telemetry.export.ExportSettings;
+import io.murmur.telemetry.export.Pipeline;
+import io.murmur.telemetry.metric.ApplicationCounts;
+import io.murmur.telemetry.metric.Holdings;
+import io.murmur.telemetry.metric.MetricSet;
+import io.murmur.telemetry.trace.FollowSettings;
+import io.murmur.telemetry.trace.SpanPolicy;
+import io.murmur.telemetry.vocabulary.Loss;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.exporter.prometheus.PrometheusHttpServer;
+import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
+import io.opentelemetry.sdk.metrics.export.MetricReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tells whoever the configuration names what the agent, its API, its log and its JVM do. Made only where it names anybody. */
+public final class AgentTelemetry implements Observer, AutoCloseable {
+    /** What every series says of its agent: by these one chooses. */
+    private static final Set<String> EVERYWHERE = Set.of(
+            MurmurAttributes.SWARM_NAME.getKey(),
+            MurmurAttributes.AGENT_ZONE.getKey(),
+            MurmurAttributes.AGENT_NAME.getKey());
+
+    private final long agent;
+    private final Troubles troubles;
+    private final Pipeline pipeline;
+    private final Telemetry telemetry;
+    private final RequestSignals requests;
+    private final Runnable runtime;
+    private final LogBridge log;
+
+    public AgentTelemetry(Config config, long agent, String version, Troubles troubles) {
+        TelemetryConfig settings = config.telemetry();
+        this.agent = agent;
+        this.troubles = troubles;
+        String swarm = config.swarm().id();
+        AgentResource resource = new AgentResource(
+                agent, Node.name(config), swarm, config.agent().zone(), version);
+        this.pipeline = pipeline(settings, resource, troubles);
+        SpanPolicy policy = settings.traces() ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
+        FollowSettings following = settings.following();
+        this.telemetry = Telemetry.of(pipeline, settings.metrics(), policy, following, swarm.hashCode());
+        telemetry.troubles(() -> kinds(troubles));
+        OpenTelemetry openTelemetry = pipeline.openTelemetry();
+        this.requests = new RequestSignals(pipeline, settings.metrics(), telemetry, agent, policy, following);
+        Heap heap = settings.metrics() == MetricSet.BASIC ? new Heap(openTelemetry) : null;
+        this.runtime = heap == null ? RuntimeTelemetry.create(openTelemetry)::close : heap::close;
+        this.log = LogBridge.install(openTelemetry);
+    }
+
+    private static Pipeline pipeline(TelemetryConfig settings, AgentResource agent, Troubles troubles) {
+        if (!settings.configuration().isEmpty() || settings.endpoint().startsWith("https:")) {
+            TrustedCertificates.addThoseOfTheMachine();
+        }
+        if (!settings.configuration().isEmpty()) {
+            return DeclarativePipeline.pipeline(Path.of(settings.configuration()), agent);
+        }
+        ExportSettings export = settings.endpoint().isEmpty()
+                ? null
+                : new ExportSettings(
+                        settings.endpoint(),
+                        Map.of(),
+                        Duration.ofNanos(settings.interval().nanos()));
+        List<MetricReader> readers = settings.prometheus().isEmpty()
+                ? List.of()
+                : List.of(new CollectorNames(
+                        prometheus(HostPort.parse(settings.prometheus()), settings.metrics()), settings.metrics()));
+        ExportListener reception =
+                export == null ? ExportListener.NONE : new ExportHealth(export.endpoint(), troubles, System::nanoTime);
+        return Pipeline.of(export, agent, readers, settings.metrics(), reception);
+    }
+
+    private static MetricReader prometheus(HostPort place, MetricSet set) {
+        try {
+            return PrometheusHttpServer.builder()
+                    .setHost(place.host())
+                    .setPort(place.port())
+                    .setAllowedResourceAttributesFilter(EVERYWHERE::contains)
+                    .setOtelScopeLabelsEnabled(set == MetricSet.ALL)
+                    .build();
+        } catch (UncheckedIOException e) {
+            throw new IllegalArgumentException("telemetry.prometheus: cannot serve at " + place, e);
+        }
+    }
+
+    /** Watches the API's requests. */
+    public RequestSignals requests() {
+        return requests;
+    }
+
+    /** Makes the signals of the agent's ledger. */
+    public LedgerSignals ledger(TelemetryConfig settings) {
+        return new LedgerSignals(pipeline.openTelemetry(), settings.traces());
+    }
+
+    /** Begins to tell what the agent holds and whom it knows. */
+    public void begin(Node node) {
+        telemetry.decides(node.decisions()::view);
+        telemetry.holds(() -> {
+            View view = node.view();
+            return Holdings.of(agent, view.state(), view.roster(), view.tree(), node.nowNanos());
+        });
+        PatternWatch watch = node.patterns();
+        telemetry.patterns(() ->
+                watch.current().stream().map(PatternWatch.Current::pattern).toList());
+        watch.follows(pattern -> telemetry.began(now(), pattern));
+    }
+
+    /** Begins to tell for how long the agent still has a passport. */
+    public void passport(LongSupplier secondsLeft) {
+        telemetry.passport(secondsLeft);
+    }
+
+    /** Begins to tell what the agent does for applications. */
+    public void serves(Services services, Handlers handlers, @Nullable DnsServer dns) {
+        telemetry.serves(() ->
+                new ApplicationCounts(services.health(), handlers.runs(), dns == null ? Map.of() : dns.answers()));
+    }
+
+    private static Set<AgentTrouble> kinds(Troubles troubles) {
+        return troubles.now().stream()
+                .flatMap(report -> Stream.ofNullable(kind(report.trouble())))
+                .collect(Collectors.toSet());
+    }
+
+    private static @Nullable AgentTrouble kind(Trouble trouble) {
+        return switch (trouble) {
+            case STORE -> AgentTrouble.STORE;
+            case CLOCK -> AgentTrouble.CLOCK;
+            case IDENTITY -> AgentTrouble.IDENTITY;
+            case MEMORY -> AgentTrouble.MEMORY;
+            case KEY -> AgentTrouble.KEY;
+            case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
+            case TELEMETRY -> AgentTrouble.TELEMETRY;
+            case QUORUM -> AgentTrouble.QUORUM;
+            case PASSPORT -> null; // the time that is left says it, and only agents with passports pay for that series
+            case LEDGER -> null; // the ledger has a gauge of its own, by cause
+            case TOKENS, CERTIFICATE, AUDIT -> AgentTrouble.API;
+        };
+    }
+
+    @Override
+    public void event(Event event) {
+        telemetry.record(agent, now(), event);
+    }
+
+    private static long now() {
+        Instant now = Instant.now();
+        return now.getEpochSecond() * 1_000_000_000L + now.getNano();
+    }
+
+    @Override
+    public void sent(int bytes) {
+        telemetry.tally().sent(bytes);
+    }
+
+    @Override
+    public void unsent(int bytes) {
+        telemetry.tally().unsent(Loss.OVERFLOW);
+    }
+
+    @Override
+    public void overrun(int bytes) {
+        telemetry.tally().dropped(bytes, Loss.OVERFLOW);
+    }
+
+    @Override
+    public void received(Opening opening, int bytes) {
+        switch (opening) {
+            case OPENED -> telemetry.tally().received(bytes);
+            case MALFORMED -> telemetry.tally().dropped(bytes, Loss.SHORT);
+            case OTHER_VERSION -> telemetry.tally().dropped(bytes, Loss.OTHER_VERSION);
+            case OTHER_KEY -> telemetry.tally().dropped(bytes, Loss.UNKNOWN_KEY);
+            case OTHER_SWARM, FORGED -> telemetry.tally().dropped(bytes, Loss.NOT_AUTHENTIC);
+            case REPLAYED -> telemetry.tally().dropped(bytes, Loss.REPLAYED);
+        }
+    }
+
+    @Override
+    public void close() {
+        log.close();
+        runtime.run();
+        boolean away = !troubles.reason(Trouble.TELEMETRY).isEmpty();
+        pipeline.close(away ? Duration.ZERO : Pipeline.PATIENCE);
+        telemetry.close();
+    }
+}

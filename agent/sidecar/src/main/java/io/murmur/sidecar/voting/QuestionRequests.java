@@ -1,0 +1,298 @@
+package io.murmur.sidecar.voting;
+
+import io.murmur.config.ConfigDuration;
+import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.chain.DecisionView;
+import io.murmur.hierarchical.voting.chain.VoteOutcome;
+import io.murmur.hierarchical.voting.proof.AskedQuestion;
+import io.murmur.hierarchical.voting.proof.DecisionProof;
+import io.murmur.hierarchical.voting.proof.EpochTrail;
+import io.murmur.hierarchical.voting.proof.Question;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.authority.SwarmFile;
+import io.murmur.sidecar.http.ApiException;
+import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.http.JsonException;
+import io.murmur.sidecar.http.Problem;
+import io.murmur.sidecar.http.ProblemKind;
+import io.murmur.sidecar.kv.Entries;
+import io.murmur.sidecar.node.Condition;
+import io.murmur.sidecar.node.Creation;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.voting.DecisionDocuments.AnswerDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.AskDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.CertificateDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionDocument;
+import io.murmur.sidecar.voting.DecisionDocuments.QuestionsDocument;
+import io.murmur.sidecar.voting.QuestionFinder.Closed;
+import io.murmur.sidecar.voting.QuestionFinder.Finding;
+import io.murmur.sidecar.voting.QuestionFinder.Open;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the voters of the swarm, and answers in this agent's name. */
+final class QuestionRequests {
+    private static final ConfigDuration WAIT_MAX = ConfigDuration.parse("1h");
+
+    private final Node node;
+    private final Entries entries;
+    private final VotingNeeds needs;
+
+    QuestionRequests(Node node, Entries entries) {
+        this.node = node;
+        this.entries = entries;
+        this.needs = new VotingNeeds(node);
+    }
+
+    // --- questions -------------------------------------------------------------------------------------------------
+
+    QuestionsDocument list() throws ApiException {
+        needs.authority();
+        return QuestionFinder.describe(node.decisions().view());
+    }
+
+    /** Returns a question: at once, or when it has a result. */
+    QuestionDocument read(String id, String wait) throws ApiException {
+        needs.authority();
+        long nanosMax = span("wait", wait, WAIT_MAX).nanos();
+        if (nanosMax > 0) {
+            await(id, nanosMax);
+        }
+        DecisionView view = node.decisions().view();
+        return QuestionFinder.describe(view, find(view, id));
+    }
+
+    private void await(String id, long nanosMax) throws ApiException {
+        try {
+            Object _ = node.decisions().await(view -> closed(view, id), nanosMax);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
+        }
+    }
+
+    private static @Nullable Finding closed(DecisionView view, String id) {
+        try {
+            return QuestionFinder.find(view, id) instanceof Closed closed ? closed : null;
+        } catch (ApiException ambiguous) {
+            return null;
+        }
+    }
+
+    private static Finding find(DecisionView view, String id) throws ApiException {
+        Finding found = QuestionFinder.find(view, id);
+        if (found == null) {
+            throw new ApiException(
+                    Problem.notFound("this agent knows no question whose id begins with \"" + id + "\""));
+        }
+        return found;
+    }
+
+    private static Open findOpen(DecisionView view, String id) throws ApiException {
+        return switch (find(view, id)) {
+            case Open open -> open;
+            case Closed _ -> throw new ApiException(Problem.of(ProblemKind.CLOSED, "it cannot be changed any more"));
+        };
+    }
+
+    QuestionDocument ask(byte[] body, Creation creation) throws ApiException {
+        needs.voters();
+        AskDocument asked = read(body, AskDocument.class);
+        List<String> choices = asked.choices() == null ? Question.YES_OR_NO : asked.choices();
+        requireSound(asked.text(), choices);
+        Bytes question = new Question(asked.text(), choices, endMillis(asked.until())).encode();
+        byte[] key = Entries.patiently(node.decide((decisions, now) ->
+                decisions.hasRoom() ? decisions.questionKey(UUID.randomUUID().toString()) : new byte[0]));
+        if (key.length == 0) {
+            throw new ApiException(Problem.of(
+                    ProblemKind.QUESTIONS,
+                    "wait for a result or cancel a question; an agent without a vote may ask once a second"));
+        }
+        var _ = entries.put(key, question.toArray(), Scope.SWARM, Condition.NONE, creation);
+        DecisionView view = node.decisions().view();
+        return QuestionFinder.describe(
+                view, find(view, Question.id(key, question, new Hasher()).hex()));
+    }
+
+    @SuppressWarnings("ConstantValue") // a list in JSON may hold nulls
+    private static void requireSound(String text, List<String> choices) throws ApiException {
+        if (text.isBlank() || bytes(text) > Question.TEXT_BYTES_MAX) {
+            throw new ApiException(Problem.badRequest("text must have 1 to " + Question.TEXT_BYTES_MAX + " bytes"));
+        }
+        boolean areShort = choices.stream()
+                .allMatch(choice -> choice != null && !choice.isBlank() && bytes(choice) <= Question.CHOICE_BYTES_MAX);
+        if (choices.size() < 2 || choices.size() > QuestionResult.CHOICES_MAX || !areShort) {
+            throw new ApiException(Problem.badRequest("there must be 2 to " + QuestionResult.CHOICES_MAX
+                    + " choices, each with 1 to " + Question.CHOICE_BYTES_MAX + " bytes"));
+        }
+        if (!isText(text) || !choices.stream().allMatch(QuestionRequests::isText)) {
+            throw new ApiException(Problem.badRequest(
+                    "text and choices must be valid Unicode, without unpaired surrogates or U+FFFD"));
+        }
+        if (choices.stream().distinct().count() < choices.size()) {
+            throw new ApiException(Problem.badRequest("two choices are the same"));
+        }
+    }
+
+    /** UTF-8 cannot encode an unpaired surrogate, and voters take U+FFFD for a damaged question. */
+    private static boolean isText(String text) {
+        return text.codePoints().noneMatch(each -> each == 0xFFFD || Character.getType(each) == Character.SURROGATE);
+    }
+
+    private static int bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    private long endMillis(String until) throws ApiException {
+        long nowMillis = node.wallMillis(node.nowNanos());
+        try {
+            long endMillis = until.contains("T")
+                    ? Instant.parse(until).toEpochMilli()
+                    : nowMillis + ConfigDuration.parse(until).nanos() / 1_000_000;
+            if (endMillis > nowMillis) {
+                return Question.limitEnd(endMillis, nowMillis);
+            }
+        } catch (IllegalArgumentException | ArithmeticException | DateTimeParseException e) {
+            // told below
+        }
+        throw new ApiException(Problem.badRequest(
+                "until must be a time from now such as 10m, or a moment to come such as 2027-01-31T12:00:00Z"));
+    }
+
+    /** Takes a question back. The voters agree on that too, so the result comes a little later. */
+    QuestionDocument cancel(String id, Creation creation) throws ApiException {
+        needs.voters();
+        DecisionView view = node.decisions().view();
+        Open open = findOpen(view, id);
+        AskedQuestion asked = open.poll().asked();
+        if (asked.author() != node.self().id()) {
+            String author = Documents.hex(asked.author());
+            throw new ApiException(Problem.of(ProblemKind.KEY_OWNER, "only agent " + author + " can take it back"));
+        }
+        Optional<Bytes> withdrawal = Entries.patiently(
+                node.decide((decisions, now) -> Optional.ofNullable(decisions.withdrawal(asked.id()))));
+        if (withdrawal.isEmpty()) {
+            throw new ApiException(Problem.of(ProblemKind.CLOSED, "the result came before the cancellation"));
+        }
+        var _ = entries.put(asked.key().toArray(), withdrawal.get().toArray(), Scope.SWARM, Condition.NONE, creation);
+        return QuestionFinder.describe(view, open);
+    }
+
+    // --- answers ---------------------------------------------------------------------------------------------------
+
+    QuestionDocument answer(String id, byte[] body) throws ApiException {
+        needs.voters();
+        if (node.view().lifecycle() == Lifecycle.SILENT) {
+            throw new ApiException(Entries.silent());
+        }
+        Open open = findOpen(node.decisions().view(), id);
+        int choice = choice(
+                open.poll().asked().question().choices(),
+                read(body, AnswerDocument.class).choice());
+        Hash question = open.id();
+        VoteOutcome outcome = Entries.patiently(node.vote(question, choice));
+        Problem problem = problem(outcome);
+        if (problem != null) {
+            throw new ApiException(problem);
+        }
+        DecisionView view = node.decisions().view();
+        return QuestionFinder.describe(view, find(view, question.hex()));
+    }
+
+    /** Returns the number of a choice. A choice that is called like a number counts by its name. */
+    private static int choice(List<String> choices, String named) throws ApiException {
+        int place = choices.indexOf(named);
+        if (place >= 0) {
+            return place + 1;
+        }
+        if (named.matches("\\d{1,2}")) {
+            int number = Integer.parseInt(named);
+            if (number >= 1 && number <= choices.size()) {
+                return number;
+            }
+        }
+        throw new ApiException(Problem.badRequest("the choices are: " + String.join(", ", choices)));
+    }
+
+    private static @Nullable Problem problem(VoteOutcome outcome) {
+        return switch (outcome) {
+            case CAST -> null;
+            case NO_SUCH_QUESTION -> Problem.of(ProblemKind.CLOSED, "the result came before this answer");
+            case NO_SUCH_CHOICE -> Problem.badRequest("the question has no such choice");
+            case NOT_A_VOTER -> Problem.of(ProblemKind.NOT_A_VOTER, "ask an agent that is one");
+            case BARRED -> Problem.of(ProblemKind.NOT_A_VOTER, "it has lost its vote; `murmur voters` says until when");
+            case ANSWERED -> Problem.of(ProblemKind.ANSWERED, "it answered otherwise before, and answers once");
+            case NOT_SAVED ->
+                Problem.of(
+                        ProblemKind.NOT_SAVED,
+                        "the answer was not sent, since the agent would forget it in a crash; try again");
+        };
+    }
+
+    // --- results ---------------------------------------------------------------------------------------------------
+
+    CertificateDocument certificate(String id) throws ApiException {
+        needs.voters();
+        DecisionView view = node.decisions().view();
+        if (!(find(view, id) instanceof Closed closed)) {
+            throw new ApiException(Problem.notFound("the question has no result yet"));
+        }
+        AskedQuestion asked = view.closed().get(closed.id());
+        if (asked == null) {
+            throw new ApiException(Problem.notFound("this agent does not know the text of the question"));
+        }
+        EpochTrail trail = view.trail(closed.certificate().block().epoch());
+        if (trail == null) {
+            throw new ApiException(Problem.notFound("this agent does not know yet how its voters came to vote"));
+        }
+        DecisionProof proof =
+                new DecisionProof(trail, asked.key(), asked.question().encode(), closed.certificate());
+        return new CertificateDocument(SwarmFile.CERTIFICATE.text(proof));
+    }
+
+    // --- what requests say ------------------------------------------------------------------------------------------
+
+    private static <T> T read(byte[] body, Class<T> type) throws ApiException {
+        try {
+            T document = Json.read(body, type);
+            if (isWhole(document)) {
+                return document;
+            }
+        } catch (JsonException e) {
+            throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
+        }
+        throw new ApiException(Problem.badRequest("the body must be a JSON document with "
+                + (type == AskDocument.class ? "text and until, and may have choices" : "a choice")));
+    }
+
+    @SuppressWarnings("ConstantValue") // a reader of JSON leaves out what is not there
+    private static boolean isWhole(@Nullable Object document) {
+        return switch (document) {
+            case AskDocument ask -> ask.text() != null && ask.until() != null;
+            case AnswerDocument answer -> answer.choice() != null;
+            case null, default -> false;
+        };
+    }
+
+    static ConfigDuration span(String name, String text, ConfigDuration most) throws ApiException {
+        try {
+            ConfigDuration span = ConfigDuration.parse(text);
+            if (span.nanos() <= most.nanos()) {
+                return span;
+            }
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            // told below
+        }
+        throw new ApiException(Problem.badRequest(name + " must be a time such as 500ms, up to " + most));
+    }
+}

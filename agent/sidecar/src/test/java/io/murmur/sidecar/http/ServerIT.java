@@ -1,0 +1,160 @@
+package io.murmur.sidecar.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.config.HostPort;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What holds of every answer, whatever it is. */
+@Timeout(60)
+class ServerIT {
+    private static final HostPort ANY = new HostPort("127.0.0.1", 0);
+
+    private final RequestThreads threads = new RequestThreads();
+    private volatile boolean spinning = true;
+
+    private Listener listener(Route... routes) throws Exception {
+        return new Listener("api.bind", ANY, service(routes));
+    }
+
+    private ServerContext service(Route... routes) {
+        RouteTable table = new RouteTable(List.of(routes));
+        RequestGuard gate = new RequestGuard(100, false, List::of);
+        return new ServerContext(
+                table, gate, Access.OPEN, 100, BodyBudget.fitting(100), new Watchers(1), threads, null);
+    }
+
+    /** Ends connections after a moment of silence. */
+    private Listener impatient(Route... routes) throws Exception {
+        return new Listener("api.bind", ANY, service(routes), Duration.ofMillis(500));
+    }
+
+    /** Answers when it is told to. */
+    private static Route slow(CountDownLatch begun, CountDownLatch end) {
+        return Route.get("/slow", question -> {
+            begun.countDown();
+            try {
+                end.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            return ApiResponse.json(200, List.of());
+        });
+    }
+
+    private static Wire ask(Listener listener, String path) throws IOException {
+        Wire wire = new Wire(listener.bound());
+        wire.send("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        return wire;
+    }
+
+    @AfterEach
+    void stop() {
+        spinning = false;
+        threads.close();
+    }
+
+    @Test
+    void anAnswerThatFailsWithAnErrorIsA500AndTheConnectionGoesOn() throws Exception {
+        Route failing = Route.get("/failing", question -> {
+            throw new StackOverflowError("as deep as it goes");
+        });
+        Route fine = Route.get("/fine", question -> ApiResponse.json(200, List.of()));
+        try (Listener listener = listener(failing, fine);
+                Wire wire = ask(listener, "/failing")) {
+            assertEquals(500, wire.reply().code());
+            wire.send("GET /fine HTTP/1.1\r\nHost: localhost\r\n\r\n");
+            assertEquals(200, wire.reply().code());
+        }
+    }
+
+    @Test
+    void healthDoesNotWaitForAnswersThatKeepEveryProcessorBusy() throws Exception {
+        int busy = 2 * Runtime.getRuntime().availableProcessors();
+        CountDownLatch begun = new CountDownLatch(1);
+        Route slow = Route.get("/slow", question -> {
+            begun.countDown();
+            while (spinning) {
+                Thread.onSpinWait();
+            }
+            return ApiResponse.json(200, List.of());
+        });
+        Route health = Route.get(Route.HEALTH, question -> ApiResponse.json(200, List.of()));
+        List<Wire> waiting = new ArrayList<>();
+        try (Listener listener = listener(slow, health)) {
+            for (int i = 0; i < busy; i++) {
+                waiting.add(ask(listener, "/slow"));
+            }
+            begun.await();
+            try (Wire wire = ask(listener, Route.HEALTH)) {
+                assertEquals(200, wire.reply().code());
+            }
+            assertTrue(spinning);
+            spinning = false;
+            for (Wire wire : waiting) {
+                assertEquals(200, wire.reply().code());
+                wire.close();
+            }
+        }
+    }
+
+    @Test
+    void aConnectionThatWaitsForItsAnswerIsNotIdle() throws Exception {
+        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch end = new CountDownLatch(1);
+        Route fine = Route.get("/fine", question -> ApiResponse.json(200, List.of()));
+        try (Listener listener = impatient(slow(begun, end), fine);
+                Wire waiting = ask(listener, "/slow")) {
+            begun.await();
+            for (int i = 0; i < 2; i++) {
+                try (Wire idle = new Wire(listener.bound())) {
+                    assertTrue(idle.ended());
+                }
+                waiting.send("GET /fine HTTP/1.1\r\nHost: localhost\r\n\r\n");
+            }
+            end.countDown();
+            for (int i = 0; i < 3; i++) {
+                assertEquals(200, waiting.reply().code());
+            }
+            assertTrue(waiting.ended());
+        } finally {
+            end.countDown();
+        }
+    }
+
+    @Test
+    void aClientThatWentAwayBeforeItsAnswerIsNoticed() throws Exception {
+        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch end = new CountDownLatch(1);
+        try (Listener listener = impatient(slow(begun, end));
+                Wire gone = ask(listener, "/slow")) {
+            begun.await();
+            gone.finish();
+            assertTrue(gone.ended());
+            end.countDown();
+        } finally {
+            end.countDown();
+        }
+    }
+
+    @Test
+    void anAddressThatIsTakenIsNamedWithItsKnob() throws Exception {
+        try (Listener listener = listener()) {
+            HostPort taken = new HostPort("127.0.0.1", listener.bound().getPort());
+            ServerContext service = service();
+            String message = String.valueOf(
+                    assertThrows(IllegalArgumentException.class, () -> new Listener("api.health", taken, service))
+                            .getMessage());
+            assertTrue(message.startsWith("api.health: cannot listen at 127.0.0.1:" + taken.port()), message);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.murmur.hierarchical.voting.chain;
+
+import io.murmur.hierarchical.voting.epoch.Epoch;
+import io.murmur.hierarchical.voting.epoch.EpochVoter;
+import io.murmur.hierarchical.voting.epoch.SignatureCheck;
+import io.murmur.hierarchical.voting.proof.Evidence;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.wire.Bytes;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The evidence against voters that an agent has checked. One piece for each voter is enough. */
+public final class EvidencePool {
+    /** Behind so many the oldest is dropped. */
+    private static final int KNOWN_MAX = 1_024;
+
+    private final SignatureCheck signatures;
+    private final Hasher hasher;
+    private final Map<Bytes, Evidence> latest = new LinkedHashMap<>();
+
+    public EvidencePool(SignatureCheck signatures, Hasher hasher) {
+        this.signatures = signatures;
+        this.hasher = hasher;
+    }
+
+    /**
+     * Takes evidence.
+     *
+     * @param of the epoch that it is about
+     * @return whether it is genuine, and newer than all against this voter
+     */
+    public boolean add(Evidence evidence, Epoch of) {
+        if (evidence.voter() >= of.voters().size()) {
+            return false;
+        }
+        Bytes key = of.voters().get(evidence.voter()).key();
+        Evidence known = latest.get(key);
+        if ((known != null && known.epoch() >= evidence.epoch()) || !evidence.proves(of, signatures, hasher)) {
+            return false;
+        }
+        latest.put(key, evidence);
+        if (latest.size() > KNOWN_MAX) {
+            latest.remove(latest.keySet().iterator().next());
+        }
+        return true;
+    }
+
+    /** Returns whether evidence against a voter matters in an epoch. If not, it cost the voter its vote already. */
+    public boolean isOpen(Bytes key, Epoch epoch) {
+        int voter = epoch.voter(key);
+        return voter >= 0 && against(epoch).get(voter);
+    }
+
+    /** Returns the voters of an epoch that are to lose their votes: those with a vote, and evidence that is not settled yet. */
+    BitSet against(Epoch epoch) {
+        BitSet accused = new BitSet();
+        for (int voter = 0; voter < epoch.voters().size(); voter++) {
+            EpochVoter each = epoch.voters().get(voter);
+            Evidence evidence = latest.get(each.key());
+            if (each.weight() > 0
+                    && evidence != null
+                    && evidence.epoch() > each.standing().accusedIn()) {
+                accused.set(voter);
+            }
+        }
+        return accused;
+    }
+
+    /** Returns the evidence, by the public key of the voter. */
+    Map<Bytes, Evidence> latest() {
+        return Collections.unmodifiableMap(latest);
+    }
+}
