@@ -28,7 +28,7 @@
 
   <build>
     <plugins>
-      <!-- `murmur schema docs` writes these sources: docs/decisions/0012-generated-telemetry.md -->
+      <!-- `murmur schema docs` writes these sources: docs/internals/decisions/0012-generated-telemetry.md -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

@@ -1,6 +1,6 @@
 # A Collector for a swarm on this machine: takes what agents send, shows Prometheus their metrics and those of their spans,
 # and prints a line for each event and each warning.
-# It is made by builder.yaml beside this file; docs/observability.md says how.
+# It is made by builder.yaml beside this file; docs/operate/observability.md says how.
 #
 #   otelcol --config=collector.yaml
 #

@@ -120,7 +120,7 @@ params:
               width: 12
               states: [{value: 1, text: fires, colour: red}]
               nothing: No alert fires
-              description: "What each means, and what to do, is in docs/alerts.md."
+              description: "What each means, and what to do, is in docs/operate/alerts.md."
               queries:
                 # Those about a target name no agent, but where Prometheus asked.
                 - expr: 'topk(20, max by (alertname, murmur_agent_name, murmur_peer_name, murmur_group_id, target) (label_replace(label_join(ALERTS{alertname=~"Murmur.*", alertstate="firing", murmur_swarm_name=~"$swarm|", murmur_agent_zone=~"$zone|", murmur_peer_zone=~"$zone|"}, "target", " ", "alertname", "instance"), "target", "$1", "target", "(?:MurmurTargetAway (.+)|.*)")))'

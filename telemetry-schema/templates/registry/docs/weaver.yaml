@@ -16,7 +16,7 @@ params:
 templates:
   - template: telemetry.md.j2
     application_mode: single
-    file_name: docs/telemetry.md
+    file_name: docs/reference/telemetry.md
     filter: |
       def requirement: if type == "object" then keys[0] else . end | gsub("_"; " ");
       def entities: [(.entity_associations // [])[] | if type == "object" then .type else . end];

@@ -66,7 +66,7 @@ params:
       severity: warning
       summary: "Member PEER is dead: it answers nobody and tells nothing."
       description: "Start its agent again, with its data directory or in its place. If it will not come back, take it out of service: `./murmur forget MEMBER`."
-      more: "Until then nothing that was deleted is [collected](protocol/deletions.md); [members](members.md) says more. A process that runs and is frozen looks the same. At most ten of a group are named."
+      more: "Until then nothing that was deleted is [collected](../internals/protocol/deletions.md); [members](members.md) says more. A process that runs and is frozen looks the same. At most ten of a group are named."
 
     # It tells, and it sends: the loop of an agent that stands sends nothing, and a killed one told for the last time.
     - alert: MurmurMembersParted
@@ -221,7 +221,7 @@ params:
       severity: critical
       summary: "A voter of swarm SWARM signed two things that exclude each other. It loses its vote for a week."
       description: "`./murmur voters` names it. Either its data directory was copied, so stop the copy, or somebody has its key or changed its program."
-      more: "The decision is right as long as such voters have less than a third of the weight. See [deciding together](voting.md)."
+      more: "The decision is right as long as such voters have less than a third of the weight. See [deciding together](../guides/voting.md)."
 
     # Where less than a quorum runs, voters wait in one round, so no round fails either. What half of the voters say counts: one that
     # was away may not know yet what the others decided.
@@ -241,7 +241,7 @@ params:
       severity: warning
       summary: "{{ $value }} agents of swarm SWARM report that the voters cannot decide."
       description: "`./murmur voters` shows which voters are unreachable: start or reconnect them."
-      more: "If they are lost for good, see [after a lost quorum](voting.md#after-a-lost-quorum)."
+      more: "If they are lost for good, see [after a lost quorum](../guides/voting.md#after-a-lost-quorum)."
 
     # A week, as the agent's log says it. Agents without security.passport have no such series.
     - alert: MurmurPassportEnds
@@ -250,7 +250,7 @@ params:
       severity: warning
       summary: "The passport of agent AGENT holds for {{ $value | humanizeDuration }} more."
       description: "Have the authority make a new one, `murmur ca issue NAME.request`, and put it in the place of the old one (`security.passport`). With 0s the agent has none that is valid, and `./murmur health` says why."
-      more: "The agent takes the new file by itself, within seconds. See [renewing and revoking](voting.md#renewing-and-revoking)."
+      more: "The agent takes the new file by itself, within seconds. See [renewing and revoking](../guides/voting.md#renewing-and-revoking)."
 
     # Agents without ledger.bind have no series of the ledger.
     - alert: MurmurLedgerHasNoLeader
@@ -418,5 +418,5 @@ templates:
         }
   - template: alerts.md.j2
     application_mode: single
-    file_name: docs/alerts.md
+    file_name: docs/operate/alerts.md
     filter: *rules

@@ -65,7 +65,7 @@ class ResultFieldsScenarioTest {
     }
 
     private static Set<String> documented() throws IOException {
-        String page = Files.readString(Page.root().resolve("docs/simulator.md"));
+        String page = Files.readString(Page.root().resolve("docs/guides/simulator.md"));
         String section = page.substring(page.indexOf("\n## The result"), page.indexOf("\n## Data for a paper"));
         return section.lines()
                 .filter(line -> line.startsWith("| `"))

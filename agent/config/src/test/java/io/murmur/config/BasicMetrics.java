@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Makes the part of {@code docs/configuration.md} that says what each value of {@code telemetry.metrics} holds. */
+/** Makes the part of {@code docs/reference/configuration.md} that says what each value of {@code telemetry.metrics} holds. */
 final class BasicMetrics {
     private static final String BEGINNING = """
 

@@ -5,7 +5,7 @@ import io.murmur.protocol.manual.Page;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 
-/** Makes {@code docs/configuration.md} from the shipped {@code murmur.yaml} and the checks of each knob. */
+/** Makes {@code docs/reference/configuration.md} from the shipped {@code murmur.yaml} and the checks of each knob. */
 final class ConfigurationPage {
     private static final String BEGINNING = """
             # Configuration
@@ -20,7 +20,7 @@ final class ConfigurationPage {
             * Durations are written as `200ms`, `5s`, `10m`, `1h` or `1d`, sizes as `1200B`, `16KiB` or `4MiB`. Lists in variables have commas.
             * An agent does not start with a key that it does not know or a value out of range. It says where that is, and what it expects.
             * A range holds while all other knobs have their defaults: some must fit each other.
-            * A running agent takes the knobs marked **live** when `./murmur reload` has it [read its configuration again](operations.md#change-settings). All others need a restart.
+            * A running agent takes the knobs marked **live** when `./murmur reload` has it [read its configuration again](../operate/operations.md#change-settings). All others need a restart.
             * All agents of a swarm should have the same sections `swarm`, `gossip`, `membership`, `tree` (but for `tree.priority`) and `limits`,
               and the same `security.signatures`.
             """;
@@ -92,6 +92,6 @@ final class ConfigurationPage {
 
     /** A text as a cell of a table, with links to other pages. */
     private static String cell(String text) {
-        return text.replace("|", "\\|").replaceAll("docs/([\\w/-]+)\\.md", "[$1]($1.md)");
+        return text.replace("|", "\\|").replaceAll("docs/([\\w/-]+)\\.md", "[$1](../$1.md)");
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ConfigurationPageTest {
     @Test
     void thePageIsCurrent() throws IOException {
-        Page.of("docs/configuration.md").mustBe(ConfigurationPage.text());
+        Page.of("docs/reference/configuration.md").mustBe(ConfigurationPage.text());
     }
 
     @Test

@@ -4,7 +4,7 @@
  * (members and claims about them), {@code wire} (datagrams), {@code event} (what applications tell each other once),
  * {@code choice} (which agents are best for a task), {@code host} (what an agent and its host ask of each other),
  * {@code gossip} (how state spreads), {@code membership} (how agents join, fail and leave), {@code agent} (the whole).
- * The specification is in {@code docs/protocol}.
+ * The specification is in {@code docs/internals/protocol}.
  */
 @NullMarked
 package io.murmur.protocol;

@@ -3,7 +3,7 @@
  * ends with a message or with none, never with an exception, and every message has exactly one encoding.
  * {@link io.murmur.hierarchical.wire.Family} tells the three kinds apart:
  * {@link io.murmur.hierarchical.wire.ElectionMessage}, {@link io.murmur.hierarchical.wire.SpreadMessage} and
- * {@link io.murmur.hierarchical.wire.TreeMessage}. The layout is specified in {@code docs/protocol/}.
+ * {@link io.murmur.hierarchical.wire.TreeMessage}. The layout is specified in {@code docs/internals/protocol/}.
  */
 @NullMarked
 package io.murmur.hierarchical.wire;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Makes the tables of {@code docs/simulator.md} that have every key of a scenario. */
+/** Makes the tables of {@code docs/guides/simulator.md} that have every key of a scenario. */
 final class ScenarioKeysPage {
     private final StringBuilder page = new StringBuilder();
 

@@ -27,7 +27,7 @@ class ScenarioKeysPageTest {
 
     @Test
     void theManualHasEveryKey() throws IOException {
-        Page.of("docs/simulator.md").mustHold("the keys of a scenario", ScenarioKeysPage.text());
+        Page.of("docs/guides/simulator.md").mustHold("the keys of a scenario", ScenarioKeysPage.text());
     }
 
     static List<Spot> spots() {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures the ledger's figures in docs/benchmarks.md. It prints times, and asserts only that nothing is lost. */
+/** Measures the ledger's figures in docs/reference/benchmarks.md. It prints times, and asserts only that nothing is lost. */
 @Tag("campaign")
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LedgerFiguresIT {

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that an application tells others once. {@code docs/protocol/events.md} has its encoding.
+ * Something that an application tells others once. {@code docs/internals/protocol/events.md} has its encoding.
  *
  * @param name says what it is about; 1 to {@value #NAME_BYTES_MAX} bytes of UTF-8 without control characters
  * @param inquiry the answers that are wanted; null if it is no query

@@ -25,7 +25,7 @@ public final class Page {
     /**
      * A file of the manual.
      *
-     * @param name below the root of the repository, such as {@code docs/cli.md}
+     * @param name below the root of the repository, such as {@code docs/reference/cli.md}
      */
     public static Page of(String name) {
         return new Page(root().resolve(name));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that entries and states have the same hashes in every release, since agents of two releases must agree. The
- * values are the example of {@code docs/protocol/entries.md}, which a program written from that page alone computes
+ * values are the example of {@code docs/internals/protocol/entries.md}, which a program written from that page alone computes
  * too.
  */
 class ReleasedHashesTest {

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Random;
 
 /**
- * Measures what docs/benchmarks.md lists: {@code join N}, {@code update N}, {@code death N}, {@code load N SECONDS},
+ * Measures what docs/reference/benchmarks.md lists: {@code join N}, {@code update N}, {@code death N}, {@code load N SECONDS},
  * {@code rate N PER_SECOND SECONDS none|ed25519|batch}, {@code idle N SECONDS}, {@code leader N}, {@code stall N
  * PER_SECOND SECONDS}, {@code services N}, {@code dns PLACES}, {@code choose N}, {@code page N SECONDS}, {@code unused N
  * OTHER_CHECKOUT}.

@@ -23,7 +23,7 @@ public final class QuorumTrouble {
     public static final int OVERDUE_SECONDS = 120;
 
     private static final String REMEDY = ": start or reconnect the voters that are down (`murmur voters`);"
-            + " if they are lost for good, see \"After a lost quorum\" in docs/voting.md";
+            + " if they are lost for good, see \"After a lost quorum\" in docs/guides/voting.md";
 
     private final Troubles troubles;
     private long unreachableSeconds;

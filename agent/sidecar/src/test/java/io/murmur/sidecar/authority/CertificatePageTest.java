@@ -25,10 +25,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A checker that follows docs/protocol/certificates.md agrees with Murmur's, on the page's example and on others. */
+/** A checker that follows docs/internals/protocol/certificates.md agrees with Murmur's, on the page's example and on others. */
 class CertificatePageTest {
     private final StrangersChecker stranger = new StrangersChecker();
-    private final String page = Files.readString(Page.root().resolve("docs/protocol/certificates.md"));
+    private final String page = Files.readString(Page.root().resolve("docs/internals/protocol/certificates.md"));
     private final String example = page.substring(page.indexOf("## Example"));
 
     CertificatePageTest() throws IOException {}

@@ -25,7 +25,7 @@ import org.bouncycastle.crypto.digests.Blake3Digest;
 import org.bouncycastle.crypto.params.Blake3Parameters;
 import org.jspecify.annotations.Nullable;
 
-/** Checks certificates as docs/protocol/certificates.md describes it. It uses no code of Murmur, so the page has to be complete. */
+/** Checks certificates as docs/internals/protocol/certificates.md describes it. It uses no code of Murmur, so the page has to be complete. */
 final class StrangersChecker {
     private static final HexFormat HEX = HexFormat.of();
     private static final String X509_PREFIX = "302a300506032b6570032100";

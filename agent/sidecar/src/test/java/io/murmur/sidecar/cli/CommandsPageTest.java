@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class CommandsPageTest {
-    private static final Page PAGE = Page.of("docs/cli.md");
+    private static final Page PAGE = Page.of("docs/reference/cli.md");
 
     @Test
     void thePageHasTheAgentsCommands() throws IOException {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of {@code docs/http-api.md}.
+ * The tables of {@code docs/reference/http-api.md}.
  *
  * @param routes what the API does
  */

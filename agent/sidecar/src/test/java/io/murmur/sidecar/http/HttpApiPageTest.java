@@ -29,7 +29,7 @@ class HttpApiPageTest {
     @Test
     void thePageHasEveryRequestAnswerEventAndProblem() throws IOException {
         HttpApiPage made = new HttpApiPage(routes);
-        Page page = Page.of("docs/http-api.md");
+        Page page = Page.of("docs/reference/http-api.md");
         page.mustHold("the requests", made.requests());
         page.mustHold("the parameters", made.parameters());
         page.mustHold("the documents", made.documents());

@@ -39,7 +39,7 @@ class FirstStepsIT {
     @Test
     @Timeout(600)
     void gettingStarted() throws Exception {
-        Map<String, String> printed = follow("docs/getting-started.md");
+        Map<String, String> printed = follow("docs/start/getting-started.md");
         assertEquals("hello\n", printed.get("./murmur get greeting --api http://127.0.0.1:7967"));
         assertTrue(String.valueOf(printed.get("curl http://127.0.0.1:7957/v1/entries/greeting"))
                 .contains("\"value\":\"hello\""));

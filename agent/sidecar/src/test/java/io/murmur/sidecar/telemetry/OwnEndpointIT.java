@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Where agents serve their metrics themselves, without a Collector. */
 class OwnEndpointIT {
     private static final Pattern NAME = Pattern.compile("# TYPE (\\S+) \\S+");
-    private static final Path REFERENCE = Path.of("../../docs/telemetry.md");
+    private static final Path REFERENCE = Path.of("../../docs/reference/telemetry.md");
 
     @Test
     void metricsHaveTheNamesOfTheReferenceAndTroublesAreToldBeforeThereAreAny() throws Exception {

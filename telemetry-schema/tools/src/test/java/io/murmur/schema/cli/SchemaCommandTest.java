@@ -90,7 +90,7 @@ class SchemaCommandTest {
         assertFalse(Files.exists(folder.resolve("docs")));
         out.getBuffer().setLength(0);
         assertEquals(0, run(docs), err::toString);
-        assertTrue(out.toString().startsWith("docs/telemetry.md\n"), out::toString);
+        assertTrue(out.toString().startsWith("docs/reference/telemetry.md\n"), out::toString);
         out.getBuffer().setLength(0);
         assertEquals(0, run(docs));
         assertEquals("", out.toString());
