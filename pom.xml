@@ -52,7 +52,6 @@
     <picocli.version>4.7.7</picocli.version>
     <uplot.version>1.6.30</uplot.version>
     <h2-mvstore.version>2.4.240</h2-mvstore.version>
-    <jblst.version>0.3.17</jblst.version>
     <corretto.version>2.5.0</corretto.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.18</slf4j.version>
@@ -165,11 +164,6 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>tech.pegasys</groupId>
-        <artifactId>jblst</artifactId>
-        <version>${jblst.version}</version>
       </dependency>
       <dependency>
         <groupId>software.amazon.cryptools</groupId>

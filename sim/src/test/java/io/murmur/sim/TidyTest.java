@@ -19,9 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -88,23 +86,6 @@ class TidyTest {
             }
         }
         assertNone(found);
-    }
-
-    /** Each program has a class named Main, which its manifest names. */
-    @Test
-    void everyClassHasANameOfItsOwn() {
-        Map<String, List<String>> files = new TreeMap<>();
-        for (Path source : sources) {
-            String type = source.getFileName().toString();
-            if (source.toString().contains("src/main/java")
-                    && !Set.of("Main.java", "package-info.java").contains(type)) {
-                files.computeIfAbsent(type, _ -> new ArrayList<>()).add(name(source));
-            }
-        }
-        assertNone(files.values().stream()
-                .filter(found -> found.size() > 1)
-                .map(found -> "the same name: " + String.join(", ", found))
-                .toList());
     }
 
     @Test

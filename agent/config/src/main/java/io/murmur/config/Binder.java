@@ -1,9 +1,12 @@
 package io.murmur.config;
 
-import io.murmur.config.Yaml.Field;
-import io.murmur.config.Yaml.Mapping;
-import io.murmur.config.Yaml.Scalar;
-import io.murmur.config.Yaml.Sequence;
+import io.murmur.config.text.ClosestWord;
+import io.murmur.config.text.ConfigProblem;
+import io.murmur.config.text.Yaml;
+import io.murmur.config.text.Yaml.Field;
+import io.murmur.config.text.Yaml.Mapping;
+import io.murmur.config.text.Yaml.Scalar;
+import io.murmur.config.text.Yaml.Sequence;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;

@@ -1,7 +1,13 @@
 package io.murmur.config;
 
-import io.murmur.config.Yaml.Mark;
-import io.murmur.config.Yaml.Scalar;
+import io.murmur.config.text.CallerLocale;
+import io.murmur.config.text.ClosestWord;
+import io.murmur.config.text.ConfigException;
+import io.murmur.config.text.LookalikeSpaces;
+import io.murmur.config.text.TextFile;
+import io.murmur.config.text.Yaml;
+import io.murmur.config.text.Yaml.Mark;
+import io.murmur.config.text.Yaml.Scalar;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;

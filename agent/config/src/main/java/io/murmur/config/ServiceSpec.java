@@ -1,5 +1,7 @@
 package io.murmur.config;
 
+import io.murmur.config.text.ConfigException;
+import io.murmur.config.text.YamlReader;
 import java.util.regex.Pattern;
 
 /**

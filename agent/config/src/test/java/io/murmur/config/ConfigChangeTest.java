@@ -2,6 +2,7 @@ package io.murmur.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.config.text.ConfigException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.murmur.config;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.config.text.ConfigException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -5,11 +5,11 @@ import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.tree.Contact;
-import io.murmur.hierarchical.tree.Mixing;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.wire.Message;
 
 /**
@@ -74,7 +74,7 @@ public final class Startup {
     }
 
     private void found() {
-        long group = Mixing.of(local.id() ^ local.random().nextLong()) | 1;
+        long group = SplitMix64.next(local.id() ^ local.random().nextLong()) | 1;
         groups.join(group, Configuration.founding(Ids.of(local.id())));
     }
 

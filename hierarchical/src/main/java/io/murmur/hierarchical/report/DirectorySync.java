@@ -8,11 +8,11 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.tree.MissingGroup;
-import io.murmur.hierarchical.tree.Mixing;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class DirectorySync {
      * are there.
      */
     long chain(int level, int reach, boolean whole) {
-        return Mixing.of(groups.tree().chainDigest(level)) + 2L * reach + (whole ? 1 : 0);
+        return SplitMix64.next(groups.tree().chainDigest(level)) + 2L * reach + (whole ? 1 : 0);
     }
 
     /** Returns the messages that tell a member what {@link #chain} stands for, one for each level. */

@@ -5,12 +5,12 @@ import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.reshape.MembersByLocation.Neighbour;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
-import io.murmur.hierarchical.tree.Mixing;
 import io.murmur.hierarchical.tree.Side;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.hierarchical.wire.TreeMessage.Founding.Half;
+import io.murmur.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -77,8 +77,8 @@ final class GroupSplit {
     private Descriptor aboveBoth() {
         Descriptor known = groups.tree().unit(membership.level() + 1);
         if (known == null) {
-            long id = Mixing.of(
-                            membership.group() ^ Mixing.of(membership.election().term()))
+            long id = SplitMix64.next(membership.group()
+                            ^ SplitMix64.next(membership.election().term()))
                     | 1;
             return new Descriptor(id, membership.level() + 1, 0, 1, List.of(groups.self()));
         }
@@ -92,7 +92,7 @@ final class GroupSplit {
                         Stream.of(first), members.stream().filter(member -> member.id() != first.id() && knows(member)))
                 .limit(Descriptor.BRIEF_NODES)
                 .toList();
-        return new Half(Mixing.of(membership.group() + Mixing.of(turn)) | 1, nodes);
+        return new Half(SplitMix64.next(membership.group() + SplitMix64.next(turn)) | 1, nodes);
     }
 
     private TreeMessage.Founding founding(Side side, Half half, List<Contact> members, Half other) {

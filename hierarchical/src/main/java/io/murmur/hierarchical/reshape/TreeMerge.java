@@ -11,11 +11,11 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.tree.MissingGroup;
-import io.murmur.hierarchical.tree.Mixing;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
@@ -244,7 +244,7 @@ public final class TreeMerge {
         } else if (equal && !fits && first) {
             abandon(top.level() + 1);
             groups.foundAbove(new Descriptor(
-                    Mixing.of(mine.group() ^ Mixing.of(theirs.group())) | 1,
+                    SplitMix64.next(mine.group() ^ SplitMix64.next(theirs.group())) | 1,
                     top.level() + 1,
                     0,
                     1,

@@ -4,9 +4,9 @@ import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
-import io.murmur.hierarchical.tree.Mixing;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -148,7 +148,7 @@ final class Announcements {
     }
 
     private static long seed(Entry entry, int round) {
-        return Mixing.of(TimeSlot.of(entry) + round) >>> 1;
+        return SplitMix64.next(TimeSlot.of(entry) + round) >>> 1;
     }
 
     /** Returns the distance between two targets, so that the targets of all rounds are different. */

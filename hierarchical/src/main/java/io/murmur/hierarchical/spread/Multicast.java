@@ -5,11 +5,11 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.Job;
 import io.murmur.hierarchical.tree.KnownTree;
-import io.murmur.hierarchical.tree.Mixing;
 import io.murmur.hierarchical.wire.SpreadMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -243,7 +243,7 @@ final class Multicast {
     }
 
     private void run(Entry entry, int hops, Job job) {
-        if (!done.add(Mixing.of(entry.hash().prefix() ^ job.mark()))) {
+        if (!done.add(SplitMix64.next(entry.hash().prefix() ^ job.mark()))) {
             return;
         }
         trim(done, REMEMBERED_MAX);

@@ -3,7 +3,7 @@ package io.murmur.hierarchical.spread;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
-import io.murmur.hierarchical.tree.Mixing;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ final class Positions {
     Positions(Directory directory, SpreadSettings settings, Entry entry) {
         this.directory = directory;
         this.count = count(directory, settings);
-        this.turn = (int) Long.remainderUnsigned(Mixing.of(TimeSlot.of(entry)), count);
+        this.turn = (int) Long.remainderUnsigned(SplitMix64.next(TimeSlot.of(entry)), count);
     }
 
     private static int count(Directory directory, SpreadSettings settings) {

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.tree;
 
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Zone;
 import java.util.List;
@@ -79,11 +80,13 @@ public record Descriptor(long group, int level, long term, int number, List<Cont
 
     /** Returns 64 bits that stand for this descriptor in a directory's digest. */
     public long fingerprint() {
-        long sum = Mixing.of(
-                group ^ Mixing.of(term ^ Mixing.of(number ^ zone.label().hashCode())));
+        long sum = SplitMix64.next(group
+                ^ SplitMix64.next(term ^ SplitMix64.next(number ^ zone.label().hashCode())));
         for (Contact node : nodes) {
             Address at = node.address();
-            sum = Mixing.of(sum ^ node.id() ^ Mixing.of(at.high() ^ Mixing.of(at.low() ^ Mixing.of(at.port()))));
+            sum = SplitMix64.next(sum
+                    ^ node.id()
+                    ^ SplitMix64.next(at.high() ^ SplitMix64.next(at.low() ^ SplitMix64.next(at.port()))));
         }
         return sum;
     }

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.tree;
 
+import io.murmur.protocol.random.SplitMix64;
+
 /**
  * A share of a multicast: to cover the positions {@code base}, {@code base + step}, {@code base + 2 step} and so on of
  * a unit. An agent that carries it out sends to the first few positions itself, and hands an equal share of the rest to
@@ -31,7 +33,7 @@ public record Job(int level, int base, int step) {
 
     /** Returns 64 bits that stand for this job. */
     public long mark() {
-        return Mixing.of(((long) level << 42) ^ ((long) base << 21) ^ step);
+        return SplitMix64.next(((long) level << 42) ^ ((long) base << 21) ^ step);
     }
 
     private static int capped(long position) {

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.tree;
 
+import io.murmur.protocol.random.SplitMix64;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
     public long chainDigest(int from) {
         long digest = chain.size();
         for (int level = from; level < chain.size(); level++) {
-            digest = Mixing.of(digest) + chain.get(level).fingerprint();
+            digest = SplitMix64.next(digest) + chain.get(level).fingerprint();
         }
         return digest;
     }
@@ -33,7 +34,7 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
         long digest = 0;
         for (int level = from; level <= to; level++) {
             Directory directory = directory(level);
-            digest = Mixing.of(digest + level) + (directory == null ? 0 : directory.unit() + directory.digest());
+            digest = SplitMix64.next(digest + level) + (directory == null ? 0 : directory.unit() + directory.digest());
         }
         return digest;
     }

@@ -1,5 +1,6 @@
 package io.murmur.hierarchical.tree;
 
+import io.murmur.protocol.random.SplitMix64;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,6 @@ public record MissingGroup(
 
     /** Returns 64 bits that stand for this group in a directory's digest. */
     long fingerprint() {
-        return Mixing.of(Mixing.of(group) ^ sinceMillis);
+        return SplitMix64.next(SplitMix64.next(group) ^ sinceMillis);
     }
 }

@@ -2,10 +2,10 @@ package io.murmur.sim.cli;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigDuration;
-import io.murmur.config.ConfigException;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.ProtocolSettings;
 import io.murmur.config.Setting;
+import io.murmur.config.text.ConfigException;
 import io.murmur.sim.forecast.AgentSettings;
 import io.murmur.sim.forecast.SwarmSpec;
 import io.murmur.sim.network.Latency;

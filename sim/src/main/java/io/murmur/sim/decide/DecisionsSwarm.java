@@ -18,6 +18,7 @@ import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.Transitions;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
@@ -25,7 +26,6 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sim.chance.Mix;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +89,7 @@ final class DecisionsSwarm {
         long id = hasher.hash(Domain.IDENTITY, key.toArray(), 0, key.length()).prefix();
         Member self = new Member(id, address(index), disk.nextIncarnation(), Status.ALIVE, name(host));
         Identity identity =
-                new Identity(self, _ -> new byte[0], Mix.of(plan.seed(), index, starts), disk.lastVersion());
+                new Identity(self, _ -> new byte[0], SplitMix64.mix(plan.seed(), index, starts), disk.lastVersion());
         State home = State.empty(settings.limits());
         Extension.Factory extension = local -> extension(local, index, disk);
         return new Agent(identity, settings, host, tools, Roster.of(List.of(self)), disk.state(), home, extension);

@@ -1,7 +1,7 @@
 package io.murmur.sim.decide;
 
 import io.murmur.hierarchical.voting.agreement.Signed;
-import io.murmur.sim.chance.Mix;
+import io.murmur.protocol.random.SplitMix64;
 import java.util.List;
 
 /**
@@ -13,7 +13,7 @@ record Hiding(int liar, long luck) implements Deceit {
     @Override
     public List<Signed> told(int other, List<Signed> truth) {
         return truth.stream()
-                .filter(message -> message.voter() != liar || Mix.of(luck, message.round(), other) < 0)
+                .filter(message -> message.voter() != liar || SplitMix64.mix(luck, message.round(), other) < 0)
                 .toList();
     }
 }

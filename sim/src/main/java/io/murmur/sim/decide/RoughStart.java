@@ -1,6 +1,8 @@
 package io.murmur.sim.decide;
 
-import io.murmur.sim.chance.Mix;
+import static io.murmur.protocol.random.SplitMix64.mix;
+
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.sim.network.Cut;
 import org.jspecify.annotations.Nullable;
 
@@ -45,15 +47,15 @@ public record RoughStart(
     }
 
     TimeSpan cut(long seed) {
-        long fromNanos = (long) (Mix.unit(Mix.of(seed, CUT)) * 2 * Timeline.SECOND);
+        long fromNanos = (long) (SplitMix64.unit(mix(seed, CUT)) * 2 * Timeline.SECOND);
         return cut == null ? new TimeSpan(fromNanos, fromNanos + CUT_NANOS) : cut;
     }
 
     static Cut sides(long seed) {
-        return new Cut.Random(Mix.of(seed, CUT), CUT_OFF, false);
+        return new Cut.Random(mix(seed, CUT), CUT_OFF, false);
     }
 
     private static double roughness(long seed) {
-        return Mix.unit(Mix.of(seed, ROUGHNESS));
+        return SplitMix64.unit(mix(seed, ROUGHNESS));
     }
 }

@@ -3,7 +3,7 @@ package io.murmur.sim.decide;
 import static io.murmur.sim.decide.Timeline.MILLI;
 import static io.murmur.sim.decide.Timeline.SECOND;
 
-import io.murmur.sim.chance.Mix;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.sim.decide.QuestionBatch.Answers;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +40,7 @@ final class TroubleMix {
 
     TroubleMix(DecisionsPlan plan) {
         this.plan = plan;
-        this.random = new SplittableRandom(Mix.of(plan.seed()));
+        this.random = new SplittableRandom(SplitMix64.mix(plan.seed()));
         for (TroubleKind kind : TroubleKind.values()) {
             if (plan.troubles().contains(kind)
                     && random.nextDouble(plan.troubles().size()) < TROUBLES_MEAN) {

@@ -9,7 +9,7 @@ import io.murmur.hierarchical.voting.epoch.Nominee;
 import io.murmur.hierarchical.voting.epoch.WeightRule;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
-import io.murmur.sim.chance.Mix;
+import io.murmur.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -29,7 +29,7 @@ final class VotedQuestion {
 
     VotedQuestion(VotingPlan plan, Hasher hasher) {
         this.hasher = hasher;
-        Hash luck = Hash.of(Mix.of(plan.seed()), plan.seed(), 0, 0);
+        Hash luck = Hash.of(SplitMix64.mix(plan.seed()), plan.seed(), 0, 0);
         List<Nominee> seats = IntStream.range(0, plan.voters())
                 .mapToObj(voter -> new Nominee(IdealSignatures.key(voter), 1, String.valueOf(voter)))
                 .toList();

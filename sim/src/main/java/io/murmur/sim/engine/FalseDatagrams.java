@@ -1,5 +1,7 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.agent.TreeView.GroupView;
 import io.murmur.hierarchical.wire.ElectionMessage;
@@ -10,6 +12,7 @@ import io.murmur.hierarchical.wire.Slice;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
@@ -19,7 +22,6 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.Message;
-import io.murmur.sim.chance.Mix;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -99,8 +101,8 @@ final class FalseDatagrams {
         if (reader.read(honest.bytes(), honest.offset(), honest.length()) != null) {
             throw new IllegalStateException("agent " + liar.id() + " sends what nobody can read");
         }
-        long luck = Mix.of(seed, liar.id(), sequence);
-        int kind = below(Mix.of(luck, 1), KINDS);
+        long luck = mix(seed, liar.id(), sequence);
+        int kind = below(mix(luck, 1), KINDS);
         long watermark = kind == 0 ? watermark(luck, nowNanos) : reader.watermark();
         Hash root = kind == 1 ? Hash.of(luck, ~luck, luck, luck) : reader.root();
         long digest = kind == 1 ? luck : reader.rosterDigest();
@@ -119,14 +121,14 @@ final class FalseDatagrams {
     }
 
     private static int below(long luck, int bound) {
-        return (int) (Mix.unit(luck) * bound);
+        return (int) (SplitMix64.unit(luck) * bound);
     }
 
     /** Returns a watermark of any time from the beginning of the swarm to a year from now. */
     private static long watermark(long luck, long nowNanos) {
         long sinceMillis = (nowNanos - Swarm.EPOCH_NANOS) / NANOS_PER_MILLI;
-        long most = Mix.unit(Mix.of(luck, 2)) < 0.5 ? sinceMillis : YEAR_MILLIS;
-        return Version.of(Swarm.EPOCH_NANOS / NANOS_PER_MILLI + (long) (Mix.unit(Mix.of(luck, 3)) * most), 0);
+        long most = SplitMix64.unit(mix(luck, 2)) < 0.5 ? sinceMillis : YEAR_MILLIS;
+        return Version.of(Swarm.EPOCH_NANOS / NANOS_PER_MILLI + (long) (SplitMix64.unit(mix(luck, 3)) * most), 0);
     }
 
     /** Returns a message with another entry, below which the owner's seal still stands. */
@@ -137,27 +139,27 @@ final class FalseDatagrams {
         byte[] bytes = new byte[push.entry().encodedLength()];
         push.entry().encode(bytes, 0);
         int sealed = bytes.length - push.entry().sealLength();
-        bytes[sealed - 1 - below(Mix.of(luck, 2), Math.max(1, push.entry().valueLength()))] ^= 1;
+        bytes[sealed - 1 - below(mix(luck, 2), Math.max(1, push.entry().valueLength()))] ^= 1;
         Entry forged = decode(bytes, 0, bytes.length);
         return forged == null ? message : new Message.Push(push.hops(), forged, push.context());
     }
 
     /** Says of a member that it is dead or alive, at its own incarnation or at one that it never had. */
     private boolean slanders(Agent liar, long luck) {
-        Member victim = liar.roster().draw(Mix.of(luck, 2));
+        Member victim = liar.roster().draw(mix(luck, 2));
         if (victim == null || victim.id() == liar.id()) {
             return false;
         }
-        long dice = Mix.of(luck, 3);
-        int bits = below(Mix.of(luck, 4), 2 * Long.SIZE);
+        long dice = mix(luck, 3);
+        int bits = below(mix(luck, 4), 2 * Long.SIZE);
         long ahead = bits < Long.SIZE ? dice >>> 1 >>> bits : victim.status().live() ? 0 : 1;
         long incarnation =
                 ahead > Long.MAX_VALUE - victim.incarnation() ? Long.MAX_VALUE : victim.incarnation() + ahead;
         int least = ahead == 0 ? Status.SUSPECT.code() : Status.ALIVE.code();
         Status status = victim.status().live()
-                ? Status.ofCode(least + below(Mix.of(luck, 5), Status.CODE_MAX + 1 - least))
+                ? Status.ofCode(least + below(mix(luck, 5), Status.CODE_MAX + 1 - least))
                 : Status.ALIVE;
-        Member accuser = liar.roster().draw(Mix.of(luck, 6));
+        Member accuser = liar.roster().draw(mix(luck, 6));
         return writer.update(victim.with(incarnation, status), accuser == null ? liar.id() : accuser.id());
     }
 
@@ -168,9 +170,9 @@ final class FalseDatagrams {
         if (groups.isEmpty()) {
             return false;
         }
-        GroupView group = groups.get(below(Mix.of(luck, 2), groups.size()));
-        int steps = below(Mix.of(luck, 4), TERM_SCALES);
-        long ahead = Mix.unit(Mix.of(luck, 3)) < 0.5 ? 1 : ElectionMessage.TERM_MAX >> (Short.SIZE * steps);
+        GroupView group = groups.get(below(mix(luck, 2), groups.size()));
+        int steps = below(mix(luck, 4), TERM_SCALES);
+        long ahead = SplitMix64.unit(mix(luck, 3)) < 0.5 ? 1 : ElectionMessage.TERM_MAX >> (Short.SIZE * steps);
         long term = Math.clamp(group.term() + ahead, 1, ElectionMessage.TERM_MAX);
         ElectionMessage claim = new ElectionMessage.Heartbeat(
                 group.group(), term, liar.id(), Slice.NONE, 1, LEASE_NANOS, 1, Ids.NONE, Electorate.NONE);

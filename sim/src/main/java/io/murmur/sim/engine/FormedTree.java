@@ -9,8 +9,8 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Roster;
-import io.murmur.sim.chance.Mix;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -113,7 +113,7 @@ final class FormedTree {
     }
 
     private long id(int level, int number) {
-        return Mix.of(population.id(0), level, number);
+        return SplitMix64.mix(population.id(0), level, number);
     }
 
     private int first(int group) {

@@ -1,10 +1,11 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
-import io.murmur.sim.chance.Mix;
 import io.murmur.sim.network.Regions;
 import java.util.Arrays;
 
@@ -31,12 +32,12 @@ public final class Population {
 
     /** Returns the id of the agent with an index in the swarm of a seed. */
     public static long id(long seed, int index) {
-        return Mix.of(Mix.of(seed) + index);
+        return mix(mix(seed) + index);
     }
 
     /** Returns the seed of one life of an agent. */
     long dice(int index, long incarnation) {
-        return Mix.of(seed, index, incarnation);
+        return mix(seed, index, incarnation);
     }
 
     Member member(int index, long incarnation) {

@@ -1,9 +1,10 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
 import io.murmur.protocol.host.Verifier;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
-import io.murmur.sim.chance.Mix;
 import java.util.Arrays;
 
 /**
@@ -23,12 +24,12 @@ final class Seals implements Verifier {
     byte[] seal(long owner, Hash content) {
         byte[] bytes = new byte[BYTES];
         content.write(bytes, 0);
-        long chain = Mix.of(secret, owner);
+        long chain = mix(secret, owner);
         for (int i = 0; i < WORDS; i++) {
-            chain = Mix.of(chain, word(bytes, i));
+            chain = mix(chain, word(bytes, i));
         }
         for (int i = 0; i < BYTES; i++) {
-            chain = i % Long.BYTES == 0 ? Mix.of(chain, secret) : chain;
+            chain = i % Long.BYTES == 0 ? mix(chain, secret) : chain;
             bytes[i] = (byte) (chain >>> (8 * (i % Long.BYTES)));
         }
         return bytes;

@@ -1,6 +1,6 @@
 package io.murmur.sim.engine;
 
-import io.murmur.sim.chance.Mix;
+import static io.murmur.protocol.random.SplitMix64.mix;
 
 /** Counts of what happened in a shard, and a fingerprint of it that does not depend on the order of work. */
 final class ShardTally {
@@ -31,12 +31,12 @@ final class ShardTally {
         if (length >= ROOT_AT + Long.BYTES) {
             content ^= word(bytes, offset + ROOT_AT) ^ Long.rotateLeft(word(bytes, offset + length - Long.BYTES), 17);
         }
-        fingerprint += Mix.of((long) receiver << 32 | sender, content);
+        fingerprint += mix((long) receiver << 32 | sender, content);
     }
 
     void timer(int agent, long token, long now) {
         timers++;
-        fingerprint += Mix.of(agent * 31L + token, now);
+        fingerprint += mix(agent * 31L + token, now);
     }
 
     void note(long word) {

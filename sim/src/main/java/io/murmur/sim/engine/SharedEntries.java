@@ -3,10 +3,10 @@ package io.murmur.sim.engine;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.wire.EntryDecoder;
-import io.murmur.sim.chance.Mix;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +44,7 @@ final class SharedEntries implements EntryDecoder {
         }
         long version = Entry.peekVersion(bytes, offset);
         long owner = Entry.peekOwner(bytes, offset);
-        int place = (int) (Mix.of(version ^ owner) >>> 56);
+        int place = (int) (SplitMix64.mix(version ^ owner) >>> 56);
         Entry known = recent[place];
         if (known != null && known.encodedAs(bytes, offset, length)) {
             return known;

@@ -1,8 +1,8 @@
 package io.murmur.sim.engine;
 
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
-import io.murmur.sim.chance.Mix;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ final class SharedRosters {
     Roster apply(Roster before, Member claim) {
         long mark = before.mark();
         long claimed = claim.mark();
-        int place = (int) Mix.of(mark ^ claimed) & (recent.length - 1);
+        int place = (int) SplitMix64.mix(mark ^ claimed) & (recent.length - 1);
         Change known = recent[place];
         if (known != null && known.before == mark && known.claim == claimed) {
             return known.after;

@@ -1,5 +1,7 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.murmur.protocol.host.Transitions;
@@ -9,7 +11,6 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
-import io.murmur.sim.chance.Mix;
 import java.util.List;
 
 /**
@@ -62,8 +63,8 @@ final class SharedTransitions implements Transitions {
         long b = 1;
         for (Entry entry : fresh) {
             Hash hash = entry.hash();
-            a = Mix.of(a, hash.prefix());
-            b = Mix.of(b, Mix.of(hash.hashCode(), entry.version(), sealed(entry)));
+            a = mix(a, hash.prefix());
+            b = mix(b, mix(hash.hashCode(), entry.version(), sealed(entry)));
         }
         return Hash.of(a, b, 0, 0);
     }

@@ -2,8 +2,8 @@ package io.murmur.sim.engine;
 
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
-import io.murmur.sim.chance.Mix;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -108,7 +108,7 @@ public final class SpreadLog implements EventSink.Factory {
 
     private int place(long version, long owner) {
         int mask = versions.length - 1;
-        int place = (int) Mix.of(version ^ owner) & mask;
+        int place = (int) SplitMix64.mix(version ^ owner) & mask;
         while (versions[place] != 0 && (versions[place] != version || owners[place] != owner)) {
             place = (place + 1) & mask;
         }

@@ -1,5 +1,7 @@
 package io.murmur.sim.engine;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import io.murmur.protocol.agent.Agent;
@@ -12,7 +14,6 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import io.murmur.sim.chance.Mix;
 import io.murmur.sim.network.NetworkConditions;
 import io.murmur.sim.network.ZoneRange;
 import io.murmur.sim.snapshot.ObjectGraph;
@@ -69,7 +70,7 @@ public final class Swarm implements AutoCloseable {
             shards[i] = new Shard(layout, i, timing.slots(), timing, sink, workers.caller());
         }
         timing.begin(shards, workers);
-        seals = new Seals(Mix.of(plan.seed(), 0x5EA1));
+        seals = new Seals(mix(plan.seed(), 0x5EA1));
         factory = new AgentFactory(plan, population, seals);
         factory.equip(shards);
         tree = plan.hierarchy() == null || plan.agents() == 0 ? null : GroupLayout.of(plan.agents());
@@ -203,7 +204,7 @@ public final class Swarm implements AutoCloseable {
 
     /** Has an agent lie from now on, or no longer. Its host then changes what the agent sends. */
     public void lie(int index, boolean lies) {
-        shardOf(index).lie(placeOf(index), lies, Mix.of(plan.seed(), 0x11E5));
+        shardOf(index).lie(placeOf(index), lies, mix(plan.seed(), 0x11E5));
     }
 
     /** Returns how many lies agents have told. */
@@ -429,7 +430,7 @@ public final class Swarm implements AutoCloseable {
         for (long each : sums) {
             sum += each;
         }
-        return Mix.of(hash, sum);
+        return mix(hash, sum);
     }
 
     private static long fingerprint(Shard shard) {
@@ -437,8 +438,8 @@ public final class Swarm implements AutoCloseable {
         for (int place = 0; place < shard.count(); place++) {
             Agent agent = shard.agent(place);
             if (agent != null) {
-                long held = Mix.of(agent.state().root().prefix(), agent.roster().digest(), agent.lastVersion());
-                sum += Mix.of(shard.first() + place, held, shard.sent(place));
+                long held = mix(agent.state().root().prefix(), agent.roster().digest(), agent.lastVersion());
+                sum += mix(shard.first() + place, held, shard.sent(place));
             }
         }
         return sum;

@@ -1,5 +1,7 @@
 package io.murmur.sim.forecast;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
 import io.murmur.hierarchical.agent.Hierarchy;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.group.TreeEvent;
@@ -7,9 +9,9 @@ import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
-import io.murmur.sim.chance.Mix;
 import io.murmur.sim.engine.Figures;
 import io.murmur.sim.engine.Swarm;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +45,7 @@ public final class Forecaster {
         this.prospect = prospect;
         this.swarm = swarm;
         this.awaited = awaited;
-        this.salt = Mix.of(seed, 0x7E4EA5);
+        this.salt = mix(seed, 0x7E4EA5);
     }
 
     /** Plays a programme with the luck of a seed. */
@@ -193,7 +195,7 @@ public final class Forecaster {
     }
 
     private double chance() {
-        return Mix.unit(Mix.of(salt, draws++));
+        return SplitMix64.unit(mix(salt, draws++));
     }
 
     /** Returns a random agent of some kind. There must be one. */

@@ -1,6 +1,6 @@
 package io.murmur.sim.network;
 
-import io.murmur.sim.chance.Mix;
+import io.murmur.protocol.random.SplitMix64;
 
 /**
  * A split of the swarm in two. Datagrams from one side to the other are lost. Those in the other direction are lost
@@ -28,7 +28,7 @@ public sealed interface Cut {
     record Random(long salt, double share, boolean oneWay) implements Cut {
         @Override
         public boolean near(int agent) {
-            return Mix.unit(Mix.of(salt, agent)) < share;
+            return SplitMix64.unit(SplitMix64.mix(salt, agent)) < share;
         }
     }
 

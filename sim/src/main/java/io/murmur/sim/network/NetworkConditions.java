@@ -1,6 +1,8 @@
 package io.murmur.sim.network;
 
-import io.murmur.sim.chance.Mix;
+import static io.murmur.protocol.random.SplitMix64.mix;
+
+import io.murmur.protocol.random.SplitMix64;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -62,7 +64,7 @@ public record NetworkConditions(
 
     /** Returns the luck of one datagram. The methods below take it. */
     public long luck(int sender, int sequence) {
-        return Mix.of(seed, sender, sequence);
+        return mix(seed, sender, sequence);
     }
 
     public boolean loses(long luck, int sender, int receiver) {
@@ -120,7 +122,7 @@ public record NetworkConditions(
     }
 
     private static double draw(long luck, long question) {
-        return Mix.unit(Mix.of(luck, question));
+        return SplitMix64.unit(mix(luck, question));
     }
 
     public NetworkConditions withLoss(double share) {
@@ -134,14 +136,6 @@ public record NetworkConditions(
 
     public NetworkConditions withDuplication(double share) {
         return new NetworkConditions(seed, loss, share, reordering, latency, regions, cuts);
-    }
-
-    public NetworkConditions withReordering(double share) {
-        return new NetworkConditions(seed, loss, duplication, share, latency, regions, cuts);
-    }
-
-    public NetworkConditions withLatency(Latency distribution) {
-        return new NetworkConditions(seed, loss, duplication, reordering, distribution, regions, cuts);
     }
 
     public NetworkConditions with(Cut cut) {

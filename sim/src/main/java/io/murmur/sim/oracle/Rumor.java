@@ -1,6 +1,6 @@
 package io.murmur.sim.oracle;
 
-import io.murmur.sim.chance.Mix;
+import io.murmur.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -92,6 +92,6 @@ public final class Rumor {
     }
 
     private double unit() {
-        return Mix.unit(Mix.of(seed, draws++));
+        return SplitMix64.unit(SplitMix64.mix(seed, draws++));
     }
 }

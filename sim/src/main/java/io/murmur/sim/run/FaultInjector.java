@@ -1,8 +1,10 @@
 package io.murmur.sim.run;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
-import io.murmur.sim.chance.Mix;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Bootstrap;
 import io.murmur.sim.scenario.Fault;
@@ -181,7 +183,7 @@ final class FaultInjector {
         boolean any = choice.member(luck) >= 0;
         for (Set<Integer> stopped : List.of(crashed, gone)) {
             for (int index : stopped) {
-                List<Integer> seeds = any ? choice.members(Mix.of(luck, index), SEEDS) : first();
+                List<Integer> seeds = any ? choice.members(mix(luck, index), SEEDS) : first();
                 seeded.enter(index, seeds, restart.kept());
             }
             stopped.clear();
@@ -193,7 +195,7 @@ final class FaultInjector {
         int running = joined - crashed.size() - gone.size();
         int joining = join.joining(running, joined, scenario.places());
         for (int i = 0; i < joining; i++) {
-            List<Integer> seeds = join.first() ? first() : choice.members(Mix.of(luck, i), SEEDS, joined);
+            List<Integer> seeds = join.first() ? first() : choice.members(mix(luck, i), SEEDS, joined);
             seeded.enter(joined + i, seeds, false);
         }
         joined += joining;
@@ -212,11 +214,11 @@ final class FaultInjector {
 
     private int harass(Fault.Hostile hostile, long luck) {
         for (int i = 0; i < hostile.perRound(); i++) {
-            long each = Mix.of(luck, i);
+            long each = mix(luck, i);
             int victim = choice.member(each);
-            int alleged = SeededChoice.below(Mix.of(each, 1), swarm.places());
+            int alleged = SeededChoice.below(mix(each, 1), swarm.places());
             if (victim >= 0) {
-                swarm.inject(victim, alleged, traffic.datagram(Mix.of(each, 2)));
+                swarm.inject(victim, alleged, traffic.datagram(mix(each, 2)));
             }
         }
         return hostile.perRound();
@@ -225,7 +227,7 @@ final class FaultInjector {
     private int set(Fault.Clock clock, int number, long luck) {
         Map<Integer, Long> wrong = new LinkedHashMap<>();
         for (int index : targets.struck(clock, luck, clock.share(), 0)) {
-            double way = 2 * Mix.unit(Mix.of(luck, index, 1)) - 1;
+            double way = 2 * SplitMix64.unit(mix(luck, index, 1)) - 1;
             wrong.put(index, (long) (way * clock.seconds() * 1e9));
         }
         wrong.forEach(swarm::clock);

@@ -1,6 +1,8 @@
 package io.murmur.sim.run;
 
-import io.murmur.sim.chance.Mix;
+import static io.murmur.protocol.random.SplitMix64.mix;
+
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.network.Area;
 import io.murmur.sim.network.ZoneRange;
@@ -39,14 +41,14 @@ final class FaultTargets {
             }
         };
         int rounds = crash.to() - crash.from();
-        return doomed.filter(index -> crash.from() + SeededChoice.below(Mix.of(luck, index, ROUND), rounds) == round)
+        return doomed.filter(index -> crash.from() + SeededChoice.below(mix(luck, index, ROUND), rounds) == round)
                 .filter(index -> area.contains(index) && UpdateTracker.live(swarm, index))
                 .boxed()
                 .toList();
     }
 
     private static IntStream drawn(IntStream all, long luck, double share) {
-        return all.filter(index -> Mix.unit(Mix.of(luck, index, VICTIM)) < share);
+        return all.filter(index -> SplitMix64.unit(mix(luck, index, VICTIM)) < share);
     }
 
     /** Returns how many of a count are due, so that the rounds so far have their share. */
@@ -62,7 +64,8 @@ final class FaultTargets {
         return count > 0
                 ? choice.exactly(luck, count, area)
                 : IntStream.range(0, swarm.places())
-                        .filter(index -> area.contains(index) && awake(index) && Mix.unit(Mix.of(luck, index)) < share)
+                        .filter(index ->
+                                area.contains(index) && awake(index) && SplitMix64.unit(mix(luck, index)) < share)
                         .boxed()
                         .toList();
     }

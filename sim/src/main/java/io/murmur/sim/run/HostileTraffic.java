@@ -1,5 +1,6 @@
 package io.murmur.sim.run;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.murmur.protocol.agent.Agent;
@@ -22,7 +23,6 @@ import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.DatagramWriter;
 import io.murmur.protocol.wire.EntryDecoder;
-import io.murmur.sim.chance.Mix;
 import io.murmur.sim.engine.Population;
 import io.murmur.sim.engine.Swarm;
 import java.util.ArrayDeque;
@@ -55,11 +55,10 @@ final class HostileTraffic {
         if (lines.isEmpty()) {
             rehearse();
         }
-        byte[] line =
-                lines.get(SeededChoice.below(Mix.of(luck, 1), lines.size())).clone();
-        return switch (SeededChoice.below(Mix.of(luck, 2), MANNERS)) {
-            case 0 -> noise(luck, SeededChoice.below(Mix.of(luck, 3), BYTES_MAX));
-            case 1 -> Arrays.copyOf(line, SeededChoice.below(Mix.of(luck, 3), line.length));
+        byte[] line = lines.get(SeededChoice.below(mix(luck, 1), lines.size())).clone();
+        return switch (SeededChoice.below(mix(luck, 2), MANNERS)) {
+            case 0 -> noise(luck, SeededChoice.below(mix(luck, 3), BYTES_MAX));
+            case 1 -> Arrays.copyOf(line, SeededChoice.below(mix(luck, 3), line.length));
             case 2 -> spliced(line, luck);
             default -> flipped(line, luck);
         };
@@ -68,22 +67,22 @@ final class HostileTraffic {
     private static byte[] noise(long luck, int length) {
         byte[] bytes = new byte[length];
         for (int i = 0; i < length; i++) {
-            bytes[i] = (byte) Mix.of(luck, i);
+            bytes[i] = (byte) mix(luck, i);
         }
         return bytes;
     }
 
     private static byte[] flipped(byte[] line, long luck) {
-        for (int i = 0; i <= SeededChoice.below(Mix.of(luck, 3), FLIPS_MAX); i++) {
-            long flip = Mix.of(luck, 4, i);
+        for (int i = 0; i <= SeededChoice.below(mix(luck, 3), FLIPS_MAX); i++) {
+            long flip = mix(luck, 4, i);
             line[SeededChoice.below(flip, line.length)] ^= (byte) (1 << (flip & 7));
         }
         return line;
     }
 
     private byte[] spliced(byte[] head, long luck) {
-        byte[] tail = lines.get(SeededChoice.below(Mix.of(luck, 3), lines.size()));
-        int at = SeededChoice.below(Mix.of(luck, 4), Math.min(head.length, tail.length));
+        byte[] tail = lines.get(SeededChoice.below(mix(luck, 3), lines.size()));
+        int at = SeededChoice.below(mix(luck, 4), Math.min(head.length, tail.length));
         byte[] spliced = tail.clone();
         System.arraycopy(head, 0, spliced, 0, at);
         return spliced;
@@ -127,7 +126,7 @@ final class HostileTraffic {
             Identity identity = new Identity(
                     member(index),
                     content -> new byte[SEAL_BYTES],
-                    Mix.of(swarm.plan().seed(), index),
+                    mix(swarm.plan().seed(), index),
                     Version.NEVER);
             agent = new Agent(
                     identity, swarm.plan().settings(), this, tools, roster, empty, empty, Extension.Factory.NONE);

@@ -1,9 +1,10 @@
 package io.murmur.sim.run;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
 import io.murmur.protocol.state.OwnedName;
 import io.murmur.protocol.state.Writer;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sim.chance.Mix;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Opinions;
 import io.murmur.sim.scenario.Workload;
@@ -63,14 +64,14 @@ final class OpinionWriters {
     Bytes opinion(int agent, long round) {
         long luck = choice.luck(round, agent);
         boolean later = passed(round) > 0.5;
-        int any = SeededChoice.below(Mix.of(luck, VALUE), 5);
+        int any = SeededChoice.below(mix(luck, VALUE), 5);
         String opinion = switch (workload.opinions()) {
             case NONE, CALM -> "plan " + any;
             case LOCKSTEP -> "done " + agent + " " + round;
             case CONVERGENCE -> "plan " + (agent < convinced(round) ? 0 : any);
             case SPLIT -> "plan " + (later ? agent % 2 : 0);
             case ANOMALY -> Long.toString(noise(luck) + (agent == 1 ? 1_000 : 0));
-            case HERDING -> "plan " + (later ? 0 : SeededChoice.below(Mix.of(luck, VALUE), 12));
+            case HERDING -> "plan " + (later ? 0 : SeededChoice.below(mix(luck, VALUE), 12));
         };
         return Bytes.of(opinion.getBytes(StandardCharsets.UTF_8));
     }
@@ -84,7 +85,7 @@ final class OpinionWriters {
     private static long noise(long luck) {
         long sum = 0;
         for (int i = 0; i < 10; i++) {
-            sum += SeededChoice.below(Mix.of(luck, NOISE, i), 11);
+            sum += SeededChoice.below(mix(luck, NOISE, i), 11);
         }
         return sum;
     }

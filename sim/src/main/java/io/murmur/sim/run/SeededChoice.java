@@ -1,8 +1,10 @@
 package io.murmur.sim.run;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.host.Lifecycle;
-import io.murmur.sim.chance.Mix;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.network.Area;
 import io.murmur.sim.scenario.Fault;
@@ -27,7 +29,7 @@ final class SeededChoice {
      */
     SeededChoice(Swarm swarm, long purpose) {
         this.swarm = swarm;
-        this.seed = Mix.of(swarm.plan().seed(), purpose);
+        this.seed = mix(swarm.plan().seed(), purpose);
     }
 
     /** Returns where a fault strikes. */
@@ -36,11 +38,11 @@ final class SeededChoice {
     }
 
     long luck(long round, long number) {
-        return Mix.of(seed, round, number);
+        return mix(seed, round, number);
     }
 
     static int below(long luck, int bound) {
-        return (int) (Mix.unit(luck) * bound);
+        return (int) (SplitMix64.unit(luck) * bound);
     }
 
     /** Returns a running member of the swarm, or -1 if hardly any runs. */
@@ -51,7 +53,7 @@ final class SeededChoice {
     /** Returns a running member with an index below a bound, or -1. */
     private int member(long luck, int bound) {
         for (int i = 0; i < TRIES; i++) {
-            int index = below(Mix.of(luck, i), bound);
+            int index = below(mix(luck, i), bound);
             if (ready(index)) {
                 return index;
             }
@@ -78,7 +80,7 @@ final class SeededChoice {
     List<Integer> members(long luck, int count, int bound) {
         List<Integer> members = new ArrayList<>();
         for (int i = 0; i < TRIES && members.size() < count; i++) {
-            int member = member(Mix.of(luck, i), bound);
+            int member = member(mix(luck, i), bound);
             if (member >= 0 && !members.contains(member)) {
                 members.add(member);
             }
@@ -94,7 +96,7 @@ final class SeededChoice {
             IntStream.range(0, swarm.places())
                     .filter(index -> !found.contains(index) && area.contains(index) && ready(index))
                     .boxed()
-                    .sorted(Comparator.comparingLong(index -> Mix.of(luck, TRIES, index)))
+                    .sorted(Comparator.comparingLong(index -> mix(luck, TRIES, index)))
                     .limit(count - members.size())
                     .forEach(members::add);
         }

@@ -1,15 +1,16 @@
 package io.murmur.sim.run;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sim.chance.Mix;
 import io.murmur.sim.engine.Swarm;
 import io.murmur.sim.scenario.Opinions;
 import io.murmur.sim.scenario.Workload;
@@ -81,10 +82,10 @@ final class Writers {
     }
 
     private Write wanted(int writer, long luck) {
-        if (!keys.isEmpty() && Mix.unit(Mix.of(luck, DELETE)) < workload.deletes()) {
-            return new Write(writer, bytes(keys.get(SeededChoice.below(Mix.of(luck, KEY), keys.size()))), null, false);
+        if (!keys.isEmpty() && SplitMix64.unit(mix(luck, DELETE)) < workload.deletes()) {
+            return new Write(writer, bytes(keys.get(SeededChoice.below(mix(luck, KEY), keys.size()))), null, false);
         }
-        boolean ends = Mix.unit(Mix.of(luck, ENDING)) < workload.ending();
+        boolean ends = SplitMix64.unit(mix(luck, ENDING)) < workload.ending();
         return new Write(writer, bytes(key(luck)), Bytes.of(value(luck)), ends);
     }
 
@@ -145,7 +146,7 @@ final class Writers {
 
     private String key(long luck) {
         if (workload.keys() > 0 && keys.size() == workload.keys()) {
-            return keys.get(SeededChoice.below(Mix.of(luck, KEY), keys.size()));
+            return keys.get(SeededChoice.below(mix(luck, KEY), keys.size()));
         }
         String key = "key-" + keys.size();
         keys.add(key);
@@ -155,7 +156,7 @@ final class Writers {
     private byte[] value(long luck) {
         byte[] value = new byte[workload.valueBytes()];
         for (int i = 0; i < value.length; i++) {
-            value[i] = (byte) Mix.of(luck, VALUE, i);
+            value[i] = (byte) mix(luck, VALUE, i);
         }
         return value;
     }

@@ -1,6 +1,8 @@
 package io.murmur.sim.scenario;
 
-import io.murmur.sim.chance.Mix;
+import static io.murmur.protocol.random.SplitMix64.mix;
+
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.sim.engine.TimingKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +34,7 @@ public final class Chaos {
     private Chaos(double strength, long seed, int agents, double usualLoss) {
         this.strength = strength;
         this.loss = Math.min(1, usualLoss + strength);
-        this.luck = Mix.of(seed, 0xC4A05);
+        this.luck = mix(seed, 0xC4A05);
         this.count = Math.max(1, (int) Math.round(strength * agents));
     }
 
@@ -79,12 +81,12 @@ public final class Chaos {
         int length = Math.max(1, (int) Math.round(piece * strength));
         for (int i = 0; i < pieces; i++) {
             int from = FROM + i * piece + below(piece - length + 1, kind, 1 + i);
-            add(kind, from, from + length, Mix.of(luck, kind, i));
+            add(kind, from, from + length, mix(luck, kind, i));
         }
     }
 
     private void add(int kind, int from, int to, long dice) {
-        boolean flag = Mix.unit(dice) < 0.5;
+        boolean flag = SplitMix64.unit(dice) < 0.5;
         switch (kind) {
             case 0 -> {
                 faults.add(new Fault.Crash(from, from + 1, 0, count, Fault.Victims.AGENTS, List.of()));
@@ -100,12 +102,13 @@ public final class Chaos {
             case 5 -> faults.add(new Fault.Clock(from, to, strength, SECONDS, List.of()));
             case 6 -> faults.add(new Fault.Sleep(from, to, 0, count, List.of()));
             case 7 ->
-                faults.add(new Fault.Slow(from, to, 0, count, 2 + (int) (Mix.unit(dice) * (PACE_MAX - 1)), List.of()));
+                faults.add(new Fault.Slow(
+                        from, to, 0, count, 2 + (int) (SplitMix64.unit(dice) * (PACE_MAX - 1)), List.of()));
             default -> faults.add(new Fault.FullDisk(from, to, 0, count, List.of()));
         }
     }
 
     private int below(int bound, long kind, long question) {
-        return (int) (Mix.unit(Mix.of(luck, kind, -1 - question)) * bound);
+        return (int) (SplitMix64.unit(mix(luck, kind, -1 - question)) * bound);
     }
 }

@@ -9,6 +9,7 @@ import picocli.CommandLine;
 class SimulatorPageTest {
     @Test
     void thePageHasTheSimulatorsCommands() throws IOException {
-        Page.of("docs/reference/cli.md").mustHold("the simulator's commands", Commands.of(new CommandLine(SimCommand.class)));
+        Page.of("docs/reference/cli.md")
+                .mustHold("the simulator's commands", Commands.of(new CommandLine(SimCommand.class)));
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.ledger.state;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.murmur.ledger.api.LedgerStep;
+import io.murmur.protocol.random.SplitMix64;
 
 /** The shard of a key, by jump consistent hashing (Lamping and Veach, 2014). */
 public final class Sharding {
@@ -38,8 +39,6 @@ public final class Sharding {
         for (byte next : text.getBytes(UTF_8)) {
             hash = (hash ^ (next & 0xFF)) * 0x100000001b3L;
         }
-        hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
-        hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
-        return hash ^ (hash >>> 31);
+        return SplitMix64.mix(hash);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.protocol.choice;
 
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Zone;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class AgentChoice {
     private static long seed(String context) {
         long seed = 0;
         for (int i = 0; i < context.length(); i++) {
-            seed = RankedAgent.mix(seed ^ context.charAt(i));
+            seed = SplitMix64.next(seed ^ context.charAt(i));
         }
         return seed;
     }

@@ -1,5 +1,6 @@
 package io.murmur.protocol.choice;
 
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Member;
 import java.util.Comparator;
 import java.util.List;
@@ -35,7 +36,8 @@ public record RankedAgent(Member member, @Nullable AgentCondition condition, int
             sum += weight == 0 ? 0 : weight * score(criterion, condition);
             all += weight;
         }
-        return new RankedAgent(member, condition, all == 0 ? 0 : sum / all, mix(seed ^ mix(member.id())));
+        return new RankedAgent(
+                member, condition, all == 0 ? 0 : sum / all, SplitMix64.next(seed ^ SplitMix64.next(member.id())));
     }
 
     private static int score(Criterion criterion, @Nullable AgentCondition condition) {
@@ -47,12 +49,5 @@ public record RankedAgent(Member member, @Nullable AgentCondition condition, int
         SortedMap<Criterion, Integer> scores = new TreeMap<>();
         wish.weights().keySet().forEach(criterion -> scores.put(criterion, score(criterion, condition)));
         return scores;
-    }
-
-    static long mix(long value) {
-        long z = value + 0x9E3779B97F4A7C15L;
-        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
     }
 }

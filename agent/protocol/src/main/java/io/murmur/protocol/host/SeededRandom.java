@@ -1,11 +1,12 @@
 package io.murmur.protocol.host;
 
+import io.murmur.protocol.random.SplitMix64;
+
 /**
  * Generates the random numbers of one agent with SplitMix64 (Steele, Lea, Flood 2014). Its state is a single word,
  * which matters for a million simulated agents. Not for secrets.
  */
 public final class SeededRandom {
-    private static final long GAMMA = 0x9E3779B97F4A7C15L;
 
     private long state;
 
@@ -15,16 +16,13 @@ public final class SeededRandom {
 
     public long nextLong() {
         long next = peek(0);
-        state += GAMMA;
+        state += SplitMix64.GAMMA;
         return next;
     }
 
     /** Returns what {@link #nextLong} will return after so many other calls, and changes nothing. */
     public long peek(int after) {
-        long z = state + (after + 1L) * GAMMA;
-        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
+        return SplitMix64.mix(state + (after + 1L) * SplitMix64.GAMMA);
     }
 
     /**

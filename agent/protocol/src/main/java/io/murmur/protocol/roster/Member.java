@@ -1,5 +1,8 @@
 package io.murmur.protocol.roster;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
+import io.murmur.protocol.random.SplitMix64;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -76,7 +79,7 @@ public record Member(long id, Address address, long incarnation, Status status, 
      * not change them: it is short, it is told anyway, and it must not make whole rosters differ.
      */
     long fingerprint() {
-        return status.live() ? mix(id ^ mix(incarnation + 0x9E3779B97F4A7C15L)) : 0;
+        return status.live() ? mix(id ^ SplitMix64.next(incarnation)) : 0;
     }
 
     /** Returns 64 bits that stand for this claim and no other. */
@@ -89,11 +92,5 @@ public record Member(long id, Address address, long incarnation, Status status, 
 
     private static int utf8Bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
-    }
-
-    private static long mix(long value) {
-        long z = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
     }
 }

@@ -1,8 +1,8 @@
 package io.murmur.sidecar.bench;
 
 import io.murmur.config.Config.Signatures;
-import io.murmur.config.ConfigException;
 import io.murmur.config.ServiceSpec;
+import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.service.Catalogue;
 import io.murmur.sidecar.service.ServiceRefusal;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.access;
 
-import io.murmur.config.FileVersion;
+import io.murmur.config.text.FileVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

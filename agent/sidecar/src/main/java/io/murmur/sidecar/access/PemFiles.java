@@ -1,6 +1,6 @@
 package io.murmur.sidecar.access;
 
-import io.murmur.config.TextFile;
+import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.security.SecretFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.access;
 
-import io.murmur.config.EncodingException;
-import io.murmur.config.TextFile;
+import io.murmur.config.text.EncodingException;
+import io.murmur.config.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.admin;
 
 import io.murmur.config.Config;
-import io.murmur.config.ConfigException;
+import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.security.KeyFile;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.murmur.sidecar.admin;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigChange;
-import io.murmur.config.ConfigException;
+import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.admin.OperationException.Reason;
 import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.authority;
 
-import io.murmur.config.FileVersion;
+import io.murmur.config.text.FileVersion;
 import io.murmur.hierarchical.voting.epoch.Passport;
 import io.murmur.hierarchical.voting.epoch.SignatureCheck;
 import io.murmur.protocol.merkle.Hasher;

@@ -1,13 +1,13 @@
 package io.murmur.sidecar.authority;
 
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
-import io.murmur.hierarchical.wire.RecordReader;
-import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
 import io.murmur.sidecar.security.OwnerKey;
 import io.murmur.sidecar.security.VoteSignatures;
 import java.nio.file.Path;

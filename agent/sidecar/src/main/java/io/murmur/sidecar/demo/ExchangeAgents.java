@@ -1,8 +1,8 @@
 package io.murmur.sidecar.demo;
 
 import io.murmur.config.Config;
-import io.murmur.config.ConfigException;
 import io.murmur.config.ConfigReader;
+import io.murmur.config.text.ConfigException;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.api.LedgerLimits;

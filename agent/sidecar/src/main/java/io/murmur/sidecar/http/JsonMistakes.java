@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import io.murmur.config.ControlCharacters;
+import io.murmur.config.text.ControlCharacters;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.List;

@@ -13,7 +13,10 @@ public enum ProblemKind {
     KEY_SIZE(400, "The key is too long", "The key is empty, or longer than `limits.key`."),
     PLAIN(400, "This API speaks HTTPS", "`api.certificate` is set, and the request came without TLS."),
     TOKEN(401, "The API asks for a token", "The request has no token, or one that is not in `api.tokens`."),
-    ROLE(403, "The token is not for that", "The role of the token is less than [the request needs](../operate/access.md#tokens)."),
+    ROLE(
+            403,
+            "The token is not for that",
+            "The role of the token is less than [the request needs](../operate/access.md#tokens)."),
     HOST(
             403,
             "This API does not answer to that name",

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.http;
 
-import io.murmur.config.FileVersion;
+import io.murmur.config.text.FileVersion;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.net.ConnectException;

@@ -2,7 +2,7 @@ package io.murmur.sidecar.process;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
-import io.murmur.config.CallerLocale;
+import io.murmur.config.text.CallerLocale;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.security;
 
-import io.murmur.config.TextFile;
+import io.murmur.config.text.TextFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.security;
 
-import io.murmur.config.TextFile;
+import io.murmur.config.text.TextFile;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

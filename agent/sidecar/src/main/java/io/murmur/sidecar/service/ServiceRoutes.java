@@ -7,11 +7,11 @@ import static io.murmur.sidecar.http.ProblemKind.SERVICES;
 import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
 import static io.murmur.sidecar.http.ProblemKind.WRITING;
 
-import io.murmur.config.ConfigException;
-import io.murmur.config.EncodingException;
 import io.murmur.config.HostPort;
 import io.murmur.config.ServiceSpec;
-import io.murmur.config.TextFile;
+import io.murmur.config.text.ConfigException;
+import io.murmur.config.text.EncodingException;
+import io.murmur.config.text.TextFile;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.http.ApiException;

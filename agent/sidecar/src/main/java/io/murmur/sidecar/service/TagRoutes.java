@@ -3,7 +3,7 @@ package io.murmur.sidecar.service;
 import static io.murmur.sidecar.http.ProblemKind.WRITING;
 
 import io.murmur.config.Tags;
-import io.murmur.config.TextFile;
+import io.murmur.config.text.TextFile;
 import io.murmur.protocol.event.Audience;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.feature.Feature;

@@ -1,6 +1,9 @@
 package io.murmur.telemetry.trace;
 
+import static io.murmur.protocol.random.SplitMix64.mix;
+
 import io.murmur.protocol.host.Event;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.state.Entry;
 import io.murmur.telemetry.vocabulary.TreeChange;
 
@@ -20,7 +23,6 @@ import io.murmur.telemetry.vocabulary.TreeChange;
 final class Operation {
     private static final long EXCHANGE = 0x45584348L;
     private static final long ENTRY = 0x454E5452L;
-    private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
     private Operation() {}
 
@@ -69,7 +71,7 @@ final class Operation {
 
     /** Returns the upper half of the trace id that belongs to a lower half. */
     static long traceHigh(long traceLow) {
-        return orOne(mix(traceLow + GOLDEN));
+        return orOne(mix(traceLow + SplitMix64.GAMMA));
     }
 
     /**
@@ -77,7 +79,7 @@ final class Operation {
      * entry.
      */
     static long root(long traceLow) {
-        return orOne(mix(traceLow ^ GOLDEN));
+        return orOne(mix(traceLow ^ SplitMix64.GAMMA));
     }
 
     /**
@@ -95,18 +97,11 @@ final class Operation {
     }
 
     private static long id(long seed, long first, long second) {
-        return orOne(mix(mix(seed + first * GOLDEN) + second));
+        return orOne(mix(mix(seed + first * SplitMix64.GAMMA) + second));
     }
 
     /** OpenTelemetry takes an id of zero for none. */
     private static long orOne(long id) {
         return id == 0 ? 1 : id;
-    }
-
-    /** The finalizer of SplitMix64. */
-    private static long mix(long value) {
-        long z = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
     }
 }

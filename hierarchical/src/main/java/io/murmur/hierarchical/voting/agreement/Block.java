@@ -1,11 +1,11 @@
 package io.murmur.hierarchical.voting.agreement;
 
-import io.murmur.hierarchical.wire.RecordReader;
-import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

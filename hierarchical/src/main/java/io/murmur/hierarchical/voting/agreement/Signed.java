@@ -1,10 +1,10 @@
 package io.murmur.hierarchical.voting.agreement;
 
-import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordWriter;
 
 /** What a voter signs while it agrees with others. It signs one of each kind in a round. */
 public sealed interface Signed permits Proposal, Vote {

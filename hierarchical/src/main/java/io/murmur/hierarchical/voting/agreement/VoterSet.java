@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.voting.agreement;
 
-import io.murmur.hierarchical.tree.Mixing;
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.IntStream;
@@ -79,7 +79,7 @@ public final class VoterSet {
     int[] proposers(Hash seed, long height) {
         double[] keys = new double[weights.length];
         for (int voter = 0; voter < keys.length; voter++) {
-            long random = Mixing.of(Mixing.of(seed.prefix() ^ Mixing.of(height)) + voter);
+            long random = SplitMix64.next(SplitMix64.next(seed.prefix() ^ SplitMix64.next(height)) + voter);
             keys[voter] = -StrictMath.log(((random >>> 11) + 1) * UNIT) / weights[voter];
         }
         return IntStream.range(0, keys.length)

@@ -2,10 +2,10 @@ package io.murmur.hierarchical.voting.chain;
 
 import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.agreement.QuestionResult;
-import io.murmur.hierarchical.wire.RecordReader;
-import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.murmur.hierarchical.voting.chain;
 
 import io.murmur.hierarchical.voting.proof.AskedQuestion;
 import io.murmur.hierarchical.voting.proof.Question;
-import io.murmur.hierarchical.wire.RecordReader;
-import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,6 @@
 package io.murmur.hierarchical.voting.chain;
 
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.wire.RecordReader;
-import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
@@ -10,6 +8,8 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

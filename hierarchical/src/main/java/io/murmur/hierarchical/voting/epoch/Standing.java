@@ -1,7 +1,7 @@
 package io.murmur.hierarchical.voting.epoch;
 
-import io.murmur.hierarchical.wire.RecordReader;
-import io.murmur.hierarchical.wire.RecordWriter;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
 
 /**
  * What a voter's weight follows from.

@@ -1,11 +1,11 @@
 package io.murmur.hierarchical.voting.proof;
 
 import io.murmur.hierarchical.voting.epoch.Epoch;
-import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordWriter;
 
 /**
  * One voter's answer to one question.

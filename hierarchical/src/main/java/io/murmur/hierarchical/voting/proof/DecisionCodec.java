@@ -9,11 +9,11 @@ import io.murmur.hierarchical.voting.agreement.Signed;
 import io.murmur.hierarchical.voting.agreement.Vote;
 import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.hierarchical.wire.Family;
-import io.murmur.hierarchical.wire.RecordReader;
-import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package io.murmur.hierarchical.voting.proof;
 
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.SignedEpoch;
-import io.murmur.hierarchical.wire.RecordReader;
-import io.murmur.hierarchical.wire.RecordWriter;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Config;
-import io.murmur.config.ConfigException;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.Documented;
 import io.murmur.config.Setting;
+import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.run.Preflight;
 import io.murmur.sidecar.store.DiskStore;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Config;
-import io.murmur.config.ConfigException;
+import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.admin.ConfigSource;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.log.Console;

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.config.ConfigException;
 import io.murmur.config.ConfigReader;
+import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
 import io.murmur.sidecar.cli.base.ApiCommand;

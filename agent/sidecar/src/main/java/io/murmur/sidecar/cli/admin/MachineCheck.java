@@ -1,9 +1,9 @@
 package io.murmur.sidecar.cli.admin;
 
 import io.murmur.config.Config;
-import io.murmur.config.ConfigException;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.HostPort;
+import io.murmur.config.text.ConfigException;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.SocketTransport;
 import io.murmur.sidecar.run.Preflight;

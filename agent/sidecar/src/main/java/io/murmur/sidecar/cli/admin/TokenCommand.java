@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.admin;
 
-import io.murmur.config.TextFile;
+import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.access.Tokens;
 import io.murmur.sidecar.cli.base.Failure;

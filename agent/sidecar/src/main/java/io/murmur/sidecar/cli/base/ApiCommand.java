@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.base;
 
-import io.murmur.config.TextFile;
+import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.http.Json;
 import java.io.PrintWriter;
 import java.nio.file.Path;

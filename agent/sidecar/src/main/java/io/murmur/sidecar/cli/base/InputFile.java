@@ -1,7 +1,7 @@
 package io.murmur.sidecar.cli.base;
 
-import io.murmur.config.EncodingException;
-import io.murmur.config.TextFile;
+import io.murmur.config.text.EncodingException;
+import io.murmur.config.text.TextFile;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.JsonException;
 import java.io.IOException;

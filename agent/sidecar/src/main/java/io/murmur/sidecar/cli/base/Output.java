@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.base;
 
-import io.murmur.config.ControlCharacters;
+import io.murmur.config.text.ControlCharacters;
 import io.murmur.sidecar.http.Documents;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

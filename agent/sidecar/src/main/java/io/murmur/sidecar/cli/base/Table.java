@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.base;
 
-import io.murmur.config.ControlCharacters;
+import io.murmur.config.text.ControlCharacters;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.cli.kv;
 
-import io.murmur.config.ControlCharacters;
+import io.murmur.config.text.ControlCharacters;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Table;

@@ -1,19 +1,19 @@
-package io.murmur.config;
+package io.murmur.config.text;
 
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
 /** Suggests a known word for a misspelt one: the one at the least edit distance (Levenshtein 1966). */
-final class ClosestWord {
+public final class ClosestWord {
     private ClosestWord() {}
 
-    static String unknown(String word, List<String> known) {
+    public static String unknown(String word, List<String> known) {
         return unknown(word, known, "expected one of " + String.join(", ", known));
     }
 
     /** @param otherwise the text if no known word is close */
-    static String unknown(String word, List<String> known, String otherwise) {
+    public static String unknown(String word, List<String> known, String otherwise) {
         String nearest = known.stream()
                 .min(Comparator.comparingInt(other -> distance(word, other)))
                 .orElse("");

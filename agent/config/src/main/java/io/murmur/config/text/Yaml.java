@@ -1,4 +1,4 @@
-package io.murmur.config;
+package io.murmur.config.text;
 
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
-package io.murmur.config;
+package io.murmur.config.text;
 
-import io.murmur.config.Yaml.Mark;
+import io.murmur.config.text.Yaml.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
  * Finds characters that look like a space or like nothing, but are letters to YAML. They come with text that is pasted from a
  * web page, and cause errors on lines that look correct.
  */
-final class LookalikeSpaces {
+public final class LookalikeSpaces {
     /** Matches a line up to the first such character before any comment. */
     private static final Pattern FIRST = Pattern.compile("[^#]*?([\\p{Zs}\\u200B\\u2060\\uFEFF&&[^ ]])");
 
     private LookalikeSpaces() {}
 
     /** Returns the problems of a document, preceded by the first such character that may have caused one of them. */
-    static List<ConfigProblem> explain(String file, String document, List<ConfigProblem> problems) {
+    public static List<ConfigProblem> explain(String file, String document, List<ConfigProblem> problems) {
         int lastLine = problems.stream()
                 .map(ConfigProblem::at)
                 .filter(at -> at.file().equals(file))

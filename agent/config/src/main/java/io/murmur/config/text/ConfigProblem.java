@@ -1,4 +1,4 @@
-package io.murmur.config;
+package io.murmur.config.text;
 
 /**
  * A problem in a configuration.

@@ -1,4 +1,4 @@
-package io.murmur.config;
+package io.murmur.config.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.murmur.config;
+package io.murmur.config.text;
 
 import java.util.Map;
 
@@ -8,7 +8,7 @@ import java.util.Map;
  */
 public final class CallerLocale {
     /** The variable in which the launcher saves the caller's {@code LC_ALL}. It is empty if the caller had none. */
-    static final String SAVED = "MURMUR_CALLER_LC_ALL";
+    public static final String SAVED = "MURMUR_CALLER_LC_ALL";
 
     private CallerLocale() {}
 

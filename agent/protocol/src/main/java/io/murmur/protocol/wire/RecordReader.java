@@ -1,7 +1,6 @@
-package io.murmur.hierarchical.wire;
+package io.murmur.protocol.wire;
 
 import io.murmur.protocol.merkle.Hash;
-import io.murmur.protocol.wire.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;

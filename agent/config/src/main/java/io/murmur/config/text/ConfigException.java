@@ -1,4 +1,4 @@
-package io.murmur.config;
+package io.murmur.config.text;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,7 +11,7 @@ public final class ConfigException extends Exception {
         this(List.of(problem));
     }
 
-    ConfigException(List<ConfigProblem> problems) {
+    public ConfigException(List<ConfigProblem> problems) {
         super(problems.stream().map(ConfigProblem::toString).collect(Collectors.joining("\n")));
         this.problems = List.copyOf(problems);
     }

@@ -1,6 +1,6 @@
-package io.murmur.config;
+package io.murmur.config.text;
 
-import io.murmur.config.Yaml.Mark;
+import io.murmur.config.text.Yaml.Mark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -19,7 +19,7 @@ public final class TextFile {
     private TextFile() {}
 
     /** Reads a configuration. */
-    static String read(Path file) throws ConfigException {
+    public static String read(Path file) throws ConfigException {
         try {
             if (Files.isDirectory(file)) {
                 throw refused(file, 0, "is a folder");

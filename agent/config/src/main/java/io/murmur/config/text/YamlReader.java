@@ -1,4 +1,4 @@
-package io.murmur.config;
+package io.murmur.config.text;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
@@ -7,11 +7,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
-import io.murmur.config.Yaml.Field;
-import io.murmur.config.Yaml.Mapping;
-import io.murmur.config.Yaml.Mark;
-import io.murmur.config.Yaml.Scalar;
-import io.murmur.config.Yaml.Sequence;
+import io.murmur.config.text.Yaml.Field;
+import io.murmur.config.text.Yaml.Mapping;
+import io.murmur.config.text.Yaml.Mark;
+import io.murmur.config.text.Yaml.Scalar;
+import io.murmur.config.text.Yaml.Sequence;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one YAML document. Aliases and further documents are refused, because their effect would surprise. */
-final class YamlReader {
+public final class YamlReader {
     private final String file;
 
-    YamlReader(String file) {
+    public YamlReader(String file) {
         this.file = file;
     }
 
@@ -33,7 +33,7 @@ final class YamlReader {
     }
 
     /** Reads JSON. The YAML parser refuses some of it, such as tabs for indentation, but is still tried for what is not JSON. */
-    Yaml readJson(String text) throws ConfigException {
+    public Yaml readJson(String text) throws ConfigException {
         try {
             return read(new JsonFactory(), "JSON", text);
         } catch (ConfigException notJson) {
