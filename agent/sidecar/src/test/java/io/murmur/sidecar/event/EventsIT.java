@@ -4,7 +4,6 @@ import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.ConfigReader;
 import io.murmur.protocol.event.EventRing;
 import io.murmur.sidecar.event.EventDocuments.EventDocument;
 import io.murmur.sidecar.event.EventDocuments.QueryDocument;
@@ -14,15 +13,11 @@ import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.telemetry.vocabulary.Build;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -33,8 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Events from one agent to the others, through their APIs. */
 @Timeout(60)
 class EventsIT {
-    private final Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-    private final List<Sidecar> swarm = new ArrayList<>();
+    private final TestSwarm swarm = new TestSwarm();
 
     @BeforeEach
     void start() throws Exception {
@@ -43,22 +37,14 @@ class EventsIT {
     }
 
     private Requests join(String zone) throws Exception {
-        String seed = swarm.isEmpty()
-                ? ""
-                : "127.0.0.1:" + swarm.getFirst().node().self().address().port();
-        String yaml = """
-                agent: {name: agent-%d, zone: %s, bind: "127.0.0.1:0", join: [%s]}
-                api: {bind: "127.0.0.1:0"}
-                """.formatted(swarm.size(), zone, seed);
-        swarm.add(Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), keyring, "test", List.of()));
-        Eventually.until(
-                () -> swarm.stream().allMatch(one -> one.node().view().roster().live() == swarm.size()));
-        return Requests.to(swarm.getLast());
+        Sidecar agent = swarm.start("agent: {zone: " + zone + "}");
+        swarm.awaitMembers();
+        return Requests.to(agent);
     }
 
     @AfterEach
     void stop() {
-        swarm.forEach(Sidecar::close);
+        swarm.close();
     }
 
     private static HttpResponse<String> send(Requests api, String path, String payload) throws Exception {
@@ -73,8 +59,8 @@ class EventsIT {
 
     @Test
     void anEventReachesAllThatItIsForOnceAndNobodyThatComesLater() throws Exception {
-        Requests ada = Requests.to(swarm.get(0));
-        Requests ben = Requests.to(swarm.get(1));
+        Requests ada = Requests.to(swarm.agents().get(0));
+        Requests ben = Requests.to(swarm.agents().get(1));
         try (Events atAda = ada.events("/v1/events", null);
                 Events atBen = ben.events("/v1/events?name=deploy", null)) {
             assertEquals("ready", atAda.next().name());
@@ -84,7 +70,7 @@ class EventsIT {
             assertEquals(200, send(ada, "deploy", "v1.2").statusCode());
             EventDocument got = next(atBen);
             assertEquals("v1.2", got.payload());
-            assertEquals(Documents.hex(swarm.get(0).node().self().id()), got.owner());
+            assertEquals(Documents.hex(swarm.agents().get(0).node().self().id()), got.owner());
             assertEquals(
                     List.of("only at ada", "not asked for", "v1.2"),
                     List.of(
@@ -102,7 +88,7 @@ class EventsIT {
 
     @Test
     void anAgentThatTellsTooMuchIsToldToWait() throws Exception {
-        Requests api = Requests.to(swarm.getFirst());
+        Requests api = Requests.to(swarm.agents().getFirst());
         int sent = 0;
         HttpResponse<String> response = send(api, "flood", "0");
         while (response.statusCode() == 200) {
@@ -115,7 +101,7 @@ class EventsIT {
 
     @Test
     void aQueryGathersTheAnswersOfAllThatAreAsked() throws Exception {
-        Requests ada = Requests.to(swarm.get(0));
+        Requests ada = Requests.to(swarm.agents().get(0));
         HttpResponse<String> all =
                 ada.send(ada.request("/v1/queries/version?within=20s").POST(BodyPublishers.noBody()));
         assertEquals(200, all.statusCode(), all.body());
@@ -149,14 +135,14 @@ class EventsIT {
         "400, bad-request, a?role=worker, unknown parameter",
     })
     void badRequestsAreRefusedInOneLine(int status, String kind, String path, String words) throws Exception {
-        Problem problem = assertProblem(status, send(Requests.to(swarm.getFirst()), path, "x"));
+        Problem problem = assertProblem(status, send(Requests.to(swarm.agents().getFirst()), path, "x"));
         assertEquals("urn:murmur:problem:" + kind, problem.type());
         assertTrue(problem.detail().contains(words), problem.detail());
     }
 
     @Test
     void aPayloadHasItsBounds() throws Exception {
-        Requests api = Requests.to(swarm.getFirst());
+        Requests api = Requests.to(swarm.agents().getFirst());
         assertEquals(200, send(api, "full", "x".repeat(512)).statusCode());
         assertTrue(assertProblem(413, send(api, "fuller", "x".repeat(513)))
                 .detail()

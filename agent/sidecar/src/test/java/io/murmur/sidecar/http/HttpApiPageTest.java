@@ -1,14 +1,9 @@
 package io.murmur.sidecar.http;
 
-import io.murmur.config.Config;
-import io.murmur.config.ConfigReader;
 import io.murmur.protocol.manual.Page;
-import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -17,12 +12,9 @@ class HttpApiPageTest {
     private static List<Route> routes = List.of();
 
     @BeforeAll
-    static void readTheTable() throws Exception {
-        Config config =
-                ConfigReader.read("test.yaml", "{agent: {bind: '127.0.0.1:0'}, api: {bind: '127.0.0.1:0'}}", Map.of());
-        Keyring keyring = Keyring.of("test", List.of(Keyring.generate(new SecureRandom())));
-        try (Sidecar sidecar = Sidecar.start(config, keyring, "test", List.of())) {
-            routes = sidecar.routes();
+    static void readTheTable() {
+        try (TestSwarm swarm = new TestSwarm()) {
+            routes = swarm.start().routes();
         }
     }
 
