@@ -77,7 +77,7 @@ class FidelityCampaignTest {
             String name, Config config, int slowness, ForecastPlan whole, Function<ForecastResult, List<Double>> time)
             throws IOException, InterruptedException {
         ForecastPlan programme = whole.fitting(AGENTS);
-        Latency latency = new Latency.LogNormal(slowness * MEDIAN_NANOS, 4 * slowness * MEDIAN_NANOS);
+        Latency latency = new Latency.LogNormal(slowness * MEDIAN_NANOS, 4L * slowness * MEDIAN_NANOS);
         ForecastResult real;
         double late;
         try (RealSwarm swarm = new RealSwarm(config, AGENTS, latency, LOSS);

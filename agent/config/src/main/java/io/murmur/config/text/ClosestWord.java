@@ -12,7 +12,7 @@ public final class ClosestWord {
         return unknown(word, known, "expected one of " + String.join(", ", known));
     }
 
-    /** @param otherwise the text if no known word is close */
+    /** Suggests the closest known word, or returns {@code otherwise} if none is close. */
     public static String unknown(String word, List<String> known, String otherwise) {
         String nearest = known.stream()
                 .min(Comparator.comparingInt(other -> distance(word, other)))

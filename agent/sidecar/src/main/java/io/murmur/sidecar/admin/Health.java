@@ -22,7 +22,7 @@ public final class Health {
         this.hashes = new StateHashes(node);
     }
 
-    /** @param exact whether {@code /v1/health} itself waits for the current hashes; the paths for supervisors never do */
+    /** Returns the health routes. If {@code exact}, {@code /v1/health} waits for the current hashes; probes never do. */
     public List<Route> routes(boolean exact) {
         return List.of(
                 route(Route.HEALTH, request -> exact ? now() : soon(false))

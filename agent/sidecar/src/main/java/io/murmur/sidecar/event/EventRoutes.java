@@ -5,7 +5,6 @@ import static io.murmur.sidecar.http.Parameter.SINCE;
 import static io.murmur.sidecar.http.ProblemKind.EVENTS;
 import static io.murmur.sidecar.http.ProblemKind.UNCOUNTED;
 import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
-import static io.murmur.sidecar.http.ProblemKind.WRITING;
 
 import io.murmur.protocol.event.EventInbox;
 import io.murmur.protocol.event.SwarmEvent;
@@ -51,7 +50,7 @@ public record EventRoutes(EventRequests posting, QueryRequests asking, EventInbo
                         .takes(TagRoutes.ZONE, TagRoutes.WHERE)
                         .readsBytes()
                         .tells(EventDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(EVENTS),
                 Route.post("/v1/queries/{name}", asking::ask)
                         .does(
@@ -60,7 +59,7 @@ public record EventRoutes(EventRequests posting, QueryRequests asking, EventInbo
                         .takes(TagRoutes.ZONE, TagRoutes.WHERE, QueryRequests.WITHIN)
                         .readsBytes()
                         .tells(QueryDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(EVENTS, UNCOUNTED),
                 Route.get("/v1/events", this::watch)
                         .does("Follows the events for this agent, as server-sent events.")

@@ -106,7 +106,7 @@ public enum ProblemKind {
             VERSION));
 
     /** The reasons to reject a write. */
-    public static final ProblemKind[] WRITING = {
+    static final ProblemKind[] WRITING = {
         KEY_SIZE, VALUE_SIZE, PRECONDITION, BUSY, CLOCK, IDENTITY, LEAVING, NOT_RUNNING, COPIES, FULL, NOT_SAVED
     };
 

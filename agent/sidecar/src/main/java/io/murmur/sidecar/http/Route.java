@@ -130,6 +130,11 @@ public record Route(
                 .tells(200, "text/event-stream", null);
     }
 
+    /** Returns this route with the problems that any write of an entry may have. */
+    public Route writesEntries() {
+        return refuses(ProblemKind.WRITING);
+    }
+
     /** Returns this route with more reasons to refuse. */
     public Route refuses(ProblemKind... these) {
         Set<ProblemKind> all = EnumSet.copyOf(List.of(these));

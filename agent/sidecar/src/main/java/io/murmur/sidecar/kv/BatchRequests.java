@@ -3,7 +3,6 @@ package io.murmur.sidecar.kv;
 import static io.murmur.sidecar.http.Parameter.PREFIX;
 import static io.murmur.sidecar.http.Parameter.SCOPE;
 import static io.murmur.sidecar.http.Parameter.WRITERS;
-import static io.murmur.sidecar.http.ProblemKind.WRITING;
 
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.JointOutcome;
@@ -51,14 +50,14 @@ final class BatchRequests {
                         .does("Writes and deletes up to 128 entries together: all of them, or none.")
                         .reads(ChangesDocument.class)
                         .tells(WrittenDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER, ProblemKind.RESERVED),
                 Route.delete("/v1/entries", this::delete)
                         .does(
                                 "Deletes all entries whose keys begin with a `prefix`, or that only `writers` may write. One request deletes up to 4,096.")
                         .takes(SCOPE, WRITERS, PREFIX)
                         .tells(DeletedDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER));
     }
 

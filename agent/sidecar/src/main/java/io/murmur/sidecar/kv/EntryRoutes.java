@@ -19,7 +19,6 @@ import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.http.ProblemKind.NOT_RUNNING;
 import static io.murmur.sidecar.http.ProblemKind.PRECONDITION;
 import static io.murmur.sidecar.http.ProblemKind.RESERVED;
-import static io.murmur.sidecar.http.ProblemKind.WRITING;
 
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.feature.Feature;
@@ -68,13 +67,13 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
                         .readsBytes()
                         .takes(SCOPE, WRITERS, TTL, LIFETIME, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
                         .tells(EntryDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(NOT_FOUND, KEY_OWNER, RESERVED),
                 Route.delete("/v1/entries/{key}", keyed::delete)
                         .does("Deletes an entry.")
                         .takes(SCOPE, WRITERS, COPIES, WITHIN, IF_MATCH, IF_NONE_MATCH)
                         .tells(EntryDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(NOT_FOUND, KEY_OWNER, RESERVED));
     }
 

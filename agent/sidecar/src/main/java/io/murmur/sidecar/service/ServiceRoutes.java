@@ -5,7 +5,6 @@ import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.http.ProblemKind.REACH;
 import static io.murmur.sidecar.http.ProblemKind.SERVICES;
 import static io.murmur.sidecar.http.ProblemKind.WATCHERS;
-import static io.murmur.sidecar.http.ProblemKind.WRITING;
 
 import io.murmur.config.HostPort;
 import io.murmur.config.ServiceSpec;
@@ -89,13 +88,13 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
                         .does("Registers a service beside this agent, or replaces it.")
                         .reads(RegistrationDocument.class)
                         .tells(InstanceDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(REACH, FILE, SERVICES),
                 Route.delete("/v1/services/{service}", this::deregister)
                         .does("Takes a service back.")
                         .takes(ID)
                         .tells(204, "", null)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(NOT_FOUND, FILE),
                 Route.post("/v1/services/{service}/beat", this::beat)
                         .does("Says that a service with a `ttl` is alive.")

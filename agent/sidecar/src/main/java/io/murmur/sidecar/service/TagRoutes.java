@@ -1,7 +1,5 @@
 package io.murmur.sidecar.service;
 
-import static io.murmur.sidecar.http.ProblemKind.WRITING;
-
 import io.murmur.config.Tags;
 import io.murmur.config.text.TextFile;
 import io.murmur.protocol.event.Audience;
@@ -46,14 +44,14 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
                                 "Gives this agent a tag, until it starts again or reads other ones. The body is its value.")
                         .readsBytes()
                         .tells(TagsDocument.class)
-                        .refuses(WRITING),
+                        .writesEntries(),
                 Route.delete("/v1/tags/{tag}", request -> {
                             String name = text(request.key());
                             return change(tags -> tags.without(name));
                         })
                         .does("Takes a tag from this agent.")
                         .tells(TagsDocument.class)
-                        .refuses(WRITING));
+                        .writesEntries());
     }
 
     /** Returns the conditions of a request on tags. */

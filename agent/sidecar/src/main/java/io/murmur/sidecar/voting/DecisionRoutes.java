@@ -14,7 +14,6 @@ import static io.murmur.sidecar.http.ProblemKind.NOT_SAVED;
 import static io.murmur.sidecar.http.ProblemKind.NO_AUTHORITY;
 import static io.murmur.sidecar.http.ProblemKind.NO_VOTERS;
 import static io.murmur.sidecar.http.ProblemKind.QUESTIONS;
-import static io.murmur.sidecar.http.ProblemKind.WRITING;
 
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.feature.Feature;
@@ -62,7 +61,7 @@ public record DecisionRoutes(QuestionRequests polls, Voters voters, Revocations 
                         .does("Asks the voters a question.")
                         .reads(AskDocument.class)
                         .tells(201, "application/json", QuestionDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(NO_AUTHORITY, NO_VOTERS, QUESTIONS),
                 Route.get(
                                 "/v1/questions/{question}",
@@ -77,7 +76,7 @@ public record DecisionRoutes(QuestionRequests polls, Voters voters, Revocations 
                                 request -> ApiResponse.json(200, polls.cancel(id(request), request.creation())))
                         .does("Takes back a question that this agent asked. The voters agree on that too.")
                         .tells(QuestionDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, KEY_OWNER, CLOSED),
                 Route.put(
                                 "/v1/questions/{question}/answer",
@@ -116,7 +115,7 @@ public record DecisionRoutes(QuestionRequests polls, Voters voters, Revocations 
                         .does("Tells the swarm its voters. The body is the file that `murmur ca found` makes.")
                         .readsBytes()
                         .tells(EpochDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(NO_AUTHORITY, FORGED, FOUNDED),
                 Route.post(
                                 "/v1/revocations",
@@ -127,7 +126,7 @@ public record DecisionRoutes(QuestionRequests polls, Voters voters, Revocations 
                                         + " makes.")
                         .readsBytes()
                         .tells(RevocationDocument.class)
-                        .refuses(WRITING)
+                        .writesEntries()
                         .refuses(NO_AUTHORITY, FORGED));
     }
 

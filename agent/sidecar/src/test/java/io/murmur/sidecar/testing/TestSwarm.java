@@ -59,9 +59,10 @@ public final class TestSwarm implements AutoCloseable {
     /** Returns the configuration of the next agent. */
     public Config config(String yaml) {
         String seed = agents.isEmpty() ? "" : "'" + address(agents.getFirst()) + "'";
-        String defaults = "{agent: {name: agent-%d, bind: '127.0.0.1:0', join: [%s]}, api: {bind: '127.0.0.1:0'}}";
+        String defaults = "{agent: {name: agent-%d, bind: '127.0.0.1:0', join: [%s]}, api: {bind: '127.0.0.1:0'}}"
+                .formatted(started, seed);
         try {
-            ObjectNode merged = YAML.readValue(defaults.formatted(started, seed), ObjectNode.class);
+            ObjectNode merged = YAML.readValue(defaults, ObjectNode.class);
             YAML.readTree(yaml)
                     .forEachEntry((section, keys) ->
                             merged.withObjectProperty(section).setAll((ObjectNode) keys));
