@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -173,6 +174,11 @@ public final class ApiRequest {
             // refused below
         }
         throw parameter.refused();
+    }
+
+    /** Returns the value of a {@link Parameter#duration} parameter, or its default. Throws if it is malformed or out of range. */
+    public Duration duration(Parameter parameter) throws ApiException {
+        return parameter.parseDuration(String.valueOf(text(parameter)));
     }
 
     /** Returns one of the parameter's words. Throws if it is another one. */

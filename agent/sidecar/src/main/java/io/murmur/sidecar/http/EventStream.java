@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Server-sent events on one connection. A comment line is sent as a heartbeat when there are no events. Belongs to the
@@ -30,6 +31,19 @@ public final class EventStream {
             end.run();
             beat.cancel(false);
         });
+    }
+
+    /** Returns a thread-safe listener that runs {@code task} on the event loop. At most one run is queued at a time. */
+    public Runnable coalescing(Runnable task) {
+        AtomicBoolean queued = new AtomicBoolean();
+        return () -> {
+            if (queued.compareAndSet(false, true)) {
+                channel.eventLoop().execute(() -> {
+                    queued.set(false);
+                    task.run();
+                });
+            }
+        };
     }
 
     /** Returns whether the connection takes more now. */

@@ -1,5 +1,8 @@
 package io.murmur.sidecar.http;
 
+import io.murmur.config.ConfigDuration;
+import io.murmur.protocol.ending.Lifetime;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +42,11 @@ public record Parameter(
             "The root that the proof leads to: that of this agent's `state`, or the one that all groups of the `swarm` share.",
             new Choice("state", "swarm"),
             "state");
-    public static final Parameter TTL = query(
+    public static final Parameter TTL = duration(
             "ttl",
-            "How long the entry stays, such as `30s`, from `1s` to `3650d`. Then it ends by itself.",
-            Text.ANY,
+            "The time to live of the entry, such as `30s`, from `1s` to `3650d`.",
+            Duration.ofMillis(Lifetime.MILLIS_MIN),
+            Duration.ofMillis(Lifetime.MILLIS_MAX),
             null);
     public static final Parameter LIFETIME = query(
             "lifetime",
@@ -51,10 +55,18 @@ public record Parameter(
             "unlimited");
     public static final Parameter COPIES = query(
             "copies", "Agents that must hold the entry before the answer, this one included.", new Range(1, 128), "1");
-    public static final Parameter WITHIN =
-            query("within", "How long to wait for the copies, such as `500ms`. At most `1m`.", Text.ANY, "5s");
-    public static final Parameter WAIT =
-            query("wait", "How long to wait for the result, such as `30s`. At most `1h`.", Text.ANY, "0s");
+    public static final Parameter WITHIN = duration(
+            "within",
+            "How long to wait for the copies, such as `500ms`. At most `1m`.",
+            Duration.ZERO,
+            Duration.ofMinutes(1),
+            "5s");
+    public static final Parameter WAIT = duration(
+            "wait",
+            "How long to wait for the result, such as `30s`. At most `1h`.",
+            Duration.ZERO,
+            Duration.ofHours(1),
+            "0s");
     public static final Parameter OF =
             query("of", "What to follow.", new Choice("entries", "members", "all"), "entries");
     public static final Parameter INTERNAL = query(
@@ -96,6 +108,14 @@ public record Parameter(
         }
     }
 
+    /** A duration such as {@code 500ms}, from {@code min} to {@code max} inclusive. */
+    record DurationRange(Duration min, Duration max) implements Values {
+        @Override
+        public String toString() {
+            return "a duration from " + new ConfigDuration(min.toNanos()) + " to " + new ConfigDuration(max.toNanos());
+        }
+    }
+
     /** Any text. The code that reads it may know more. */
     public enum Text implements Values {
         ANY,
@@ -113,12 +133,36 @@ public record Parameter(
         return query(name, words, new Choice("true", "false"), "false");
     }
 
+    /**
+     * Creates a query parameter for a duration from {@code min} to {@code max} inclusive. {@link ApiRequest#duration} reads it.
+     *
+     * @param standard the default, such as {@code 5s}; null if there is none
+     */
+    public static Parameter duration(String name, String words, Duration min, Duration max, @Nullable String standard) {
+        return query(name, words, new DurationRange(min, max), standard);
+    }
+
     private static Parameter query(String name, String words, Values values, @Nullable String standard) {
         return new Parameter(name, false, words, values, standard);
     }
 
     private static Parameter header(String name, String words) {
         return new Parameter(name, true, words, Text.ANY, null);
+    }
+
+    /** Parses a value of this duration parameter. Throws a 400 problem if it is malformed or out of range. */
+    public Duration parseDuration(String text) throws ApiException {
+        try {
+            Duration duration = Duration.ofNanos(ConfigDuration.parse(text).nanos());
+            if (values instanceof DurationRange(Duration min, Duration max)
+                    && duration.compareTo(min) >= 0
+                    && duration.compareTo(max) <= 0) {
+                return duration;
+            }
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            // rejected below
+        }
+        throw refused();
     }
 
     /** Makes the refusal of a value that is not allowed. */

@@ -2,7 +2,6 @@ package io.murmur.sidecar.kv;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.murmur.config.ConfigDuration;
 import io.murmur.config.HeapShares;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.agent.Outcome;
@@ -33,6 +32,7 @@ import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Unsaved;
 import io.murmur.sidecar.node.View;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes entries, and proves them. A call may take a while and belongs on a virtual thread. */
 public final class Entries {
     private static final long PATIENCE_SECONDS = 5;
-    private static final long SECOND = 1_000_000_000;
     private static final long PAGE_BYTES_MAX = 8 << 20;
 
     private final Node node;
@@ -122,11 +121,11 @@ public final class Entries {
     }
 
     /** Waits until enough agents hold an entry that was just written. Throws if they do not in time. */
-    void spread(Entry entry, int copies, ConfigDuration within) throws ApiException {
+    void spread(Entry entry, int copies, Duration within) throws ApiException {
         if (copies == 1) {
             return;
         }
-        int known = patiently(node.copies(entry, copies, within.nanos()), within.nanos() / SECOND + PATIENCE_SECONDS);
+        int known = patiently(node.copies(entry, copies, within.toNanos()), within.toSeconds() + PATIENCE_SECONDS);
         if (known < copies) {
             throw new ApiException(Problem.copies(known, copies));
         }

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.kv;
 
-import io.murmur.config.ConfigDuration;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.http.ApiException;
@@ -10,6 +9,7 @@ import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.node.Node;
+import java.time.Duration;
 
 /** Answers requests to read, write or delete the entry of one key, with their conditions. */
 final class EntryRequests {
@@ -64,27 +64,13 @@ final class EntryRequests {
     }
 
     /** The number of agents that must hold the entry before the answer, and the time that this may take. */
-    private record Spreading(int copies, ConfigDuration within) {
-        private static final ConfigDuration WITHIN_MAX = ConfigDuration.parse("1m");
-
+    private record Spreading(int copies, Duration within) {
         static Spreading of(ApiRequest request) throws ApiException {
             int copies = request.number(Parameter.COPIES);
             if (copies > 1 && request.scope() == Scope.AGENT) {
                 throw new ApiException(Problem.badRequest("keys of scope agent have one copy"));
             }
-            return new Spreading(copies, within(String.valueOf(request.text(Parameter.WITHIN))));
-        }
-
-        private static ConfigDuration within(String text) throws ApiException {
-            try {
-                ConfigDuration within = ConfigDuration.parse(text);
-                if (within.nanos() <= WITHIN_MAX.nanos()) {
-                    return within;
-                }
-            } catch (IllegalArgumentException | ArithmeticException e) {
-                // refused below
-            }
-            throw new ApiException(Problem.badRequest("within must be a time such as 500ms, up to " + WITHIN_MAX));
+            return new Spreading(copies, request.duration(Parameter.WITHIN));
         }
     }
 }

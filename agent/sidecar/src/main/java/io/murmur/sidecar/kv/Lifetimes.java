@@ -1,6 +1,5 @@
 package io.murmur.sidecar.kv;
 
-import io.murmur.config.ConfigDuration;
 import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.http.ApiException;
@@ -27,7 +26,8 @@ final class Lifetimes {
      * @param lifetime {@code owner} if it ends with the agent that writes it
      */
     static Lifetime of(@Nullable String ttl, String lifetime, Scope scope, Node node) throws ApiException {
-        Lifetime wanted = new Lifetime(ttl == null ? 0 : millis(ttl), lifetime.equals(OWNER));
+        Lifetime wanted =
+                new Lifetime(ttl == null ? 0 : Parameter.TTL.parseDuration(ttl).toMillis(), lifetime.equals(OWNER));
         if (wanted.ends() && scope == Scope.AGENT) {
             throw new ApiException(Problem.badRequest("keys of scope agent do not end by themselves"));
         }
@@ -36,17 +36,5 @@ final class Lifetimes {
                     "agents know only the members of their group, so lifetime=owner needs scope=group here"));
         }
         return wanted;
-    }
-
-    private static long millis(String text) throws ApiException {
-        try {
-            long millis = ConfigDuration.parse(text).nanos() / 1_000_000;
-            if (millis >= Lifetime.MILLIS_MIN && millis <= Lifetime.MILLIS_MAX) {
-                return millis;
-            }
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            // refused below
-        }
-        throw new ApiException(Problem.badRequest("ttl must be a time such as 30s, from 1s to 3650d"));
     }
 }

@@ -16,7 +16,7 @@ import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
-import io.murmur.sidecar.http.EventStream;
+import io.murmur.sidecar.http.LatestValueStream;
 import io.murmur.sidecar.http.Route;
 import io.murmur.sidecar.http.Route.Event;
 import io.murmur.sidecar.kv.RequestKeys;
@@ -103,10 +103,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services s
 
     private ApiResponse watchLeader(Trees trees) throws ApiException {
         trees.leadership(); // throws in a flat swarm, which has no leader
-        return ApiResponse.stream(channel -> {
-            LeaderWatch watch = new LeaderWatch(node, trees, new EventStream(channel));
-            watch.begin(node.config().api().heartbeat().nanos());
-            return watch;
-        });
+        long heartbeatNanos = node.config().api().heartbeat().nanos();
+        return LatestValueStream.response("leader", heartbeatNanos, node::listen, node::forget, trees::leaderSnapshot);
     }
 }

@@ -10,6 +10,7 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Documents;
+import io.murmur.sidecar.http.LatestValueStream.Snapshot;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.node.Leadership;
@@ -22,6 +23,7 @@ import io.murmur.sidecar.swarm.TreeDocuments.SummaryDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
 import io.murmur.sidecar.transport.Addresses;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +52,24 @@ final class Trees {
         return leadership;
     }
 
-    LeaderDocument leader(Leadership leadership) {
+    /**
+     * Returns the leader for a watch, or null in a flat swarm. A renewed lease does not count as a change. The connection's own
+     * timer reports an expired lease, so the event is on time even if the agent hangs.
+     */
+    @Nullable
+    Snapshot leaderSnapshot() {
+        Leadership leadership = node.view().leadership();
+        if (leadership == null) {
+            return null;
+        }
+        LeaderDocument document = leader(leadership);
+        List<?> key = Arrays.asList(document.group(), document.leader(), document.term(), document.acts());
+        return document.acts()
+                ? new Snapshot(document, key, Math.max(0, leadership.actsUntilNanos() - node.nowNanos()))
+                : new Snapshot(document, key);
+    }
+
+    private LeaderDocument leader(Leadership leadership) {
         boolean acts = leadership.acts(node.nowNanos());
         return new LeaderDocument(
                 leadership.group() == 0 ? null : Documents.hex(leadership.group()),

@@ -14,23 +14,21 @@ import io.murmur.sidecar.kv.KeyPrefixes;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends changes to one client as server-sent events. It sends as much as the connection takes, and later catches up from the
  * feed's history. If the history is too short for that, it sends {@code reset}, and the client should read everything again.
- * All methods but {@link #run} belong to the connection's loop.
+ * Belongs to the connection's loop.
  */
-public final class Watch implements ChangeStream, Runnable {
+public final class Watch implements ChangeStream {
     private static final int SLICE = 128;
 
     private final EventStream stream;
     private final Feed feed;
     private final String name;
     private final Selection wanted;
-    private final AtomicBoolean told = new AtomicBoolean();
     private long position;
 
     /** Says what a client is told. */
@@ -104,22 +102,14 @@ public final class Watch implements ChangeStream, Runnable {
         if (resumed < 0) {
             reset();
         }
-        feed.listen(this);
-        stream.begin(heartbeatNanos, () -> feed.forget(this));
+        Runnable listener = stream.coalescing(this::drain);
+        feed.listen(listener);
+        stream.begin(heartbeatNanos, () -> feed.forget(listener));
         drain();
-    }
-
-    /** Is called after a change, on any thread. */
-    @Override
-    public void run() {
-        if (told.compareAndSet(false, true)) {
-            stream.channel().eventLoop().execute(this::drain);
-        }
     }
 
     @Override
     public void drain() {
-        told.set(false);
         if (!stream.takes()) {
             return; // called again when the connection takes more; it may be in the middle of a write now
         }

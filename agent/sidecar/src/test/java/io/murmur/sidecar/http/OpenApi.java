@@ -185,7 +185,7 @@ final class OpenApi {
         Map<String, Object> schema = switch (parameter.values()) {
             case Choice(List<String> words) -> Ordered.map("type", "string", "enum", words);
             case Range(int min, int max) -> Ordered.map("type", "integer", "minimum", min, "maximum", max);
-            case Parameter.Text _ -> Ordered.map("type", "string");
+            case Parameter.Text _, Parameter.DurationRange _ -> Ordered.map("type", "string");
         };
         String standard = parameter.standard();
         if (standard != null) {
