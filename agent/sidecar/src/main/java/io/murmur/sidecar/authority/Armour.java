@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * Bytes as text that people can mail and paste: Base64 between two lines with a title, as in PEM files (RFC 7468). A
- * checksum of four bytes ends the content, so that a lost or changed character is noticed.
+ * ASCII armour: Base64 between two title lines, as in PEM files (RFC 7468), so that a file can be mailed and pasted.
+ * The content ends with a CRC-32, which detects a lost or changed character.
  *
- * <p>Editors, mail programs and shells change line ends, indents and encodings. None of that matters here. The padding of
- * Base64 is left out, because mail programs may write its equals signs in another way.
+ * <p>Reading tolerates the line endings, indentation and encodings that editors, mail programs and shells introduce.
+ * Base64 padding is omitted, because mail programs may escape equals signs.
  */
 final class Armour {
     private static final int LINE = 64;
@@ -22,12 +22,11 @@ final class Armour {
     private static final String TITLE = "-----%s MURMUR %s-----";
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN MURMUR ([A-Z ]+)-----");
 
-    /** Everything but the printable characters of ASCII: byte order marks, and the zeros of UTF-16. */
-    private static final Pattern FOREIGN = Pattern.compile("[^\\x21-\\x7E]");
+    /** Matches everything but printable ASCII, such as whitespace and byte order marks. */
+    private static final Pattern NON_PRINTABLE = Pattern.compile("[^\\x21-\\x7E]");
 
     private Armour() {}
 
-    /** Returns the text for bytes. */
     static String write(String title, Bytes content) {
         byte[] bytes = Arrays.copyOf(content.toArray(), content.length() + CHECKSUM_BYTES);
         int checksum = checksum(bytes, content.length());
@@ -46,41 +45,41 @@ final class Armour {
     }
 
     /**
-     * Returns the bytes of the only text with this title. Anything may stand before and behind it.
+     * Decodes the only block with this title, and ignores any text around it.
      *
-     * @param file as it was saved
+     * @param file the raw bytes of the file, in any encoding
      */
     static Bytes read(String title, byte[] file) throws SwarmFileException {
-        // one character for each byte: no encoding can be wrong, and what is foreign falls out below
+        // Latin-1 decodes any bytes. Dropping NULs handles UTF-16, and other non-ASCII is stripped later.
         String text = new String(file, StandardCharsets.ISO_8859_1).replace("\0", "");
         String begin = TITLE.formatted("BEGIN", title);
         int start = text.indexOf(begin);
         if (start < 0) {
             Matcher other = BEGIN.matcher(text);
             throw other.find()
-                    ? new SwarmFileException(false, "holds a " + name(other.group(1)) + ", not a " + name(title))
-                    : new SwarmFileException(false, "holds no " + name(title));
+                    ? new SwarmFileException(false, "contains a " + name(other.group(1)) + ", not a " + name(title))
+                    : new SwarmFileException(false, "contains no " + name(title));
         }
         int end = text.indexOf(TITLE.formatted("END", title), start);
         if (end < 0) {
-            throw new SwarmFileException(true, "is cut off: its last lines are missing");
+            throw new SwarmFileException(true, "is truncated: its last lines are missing");
         }
         if (text.indexOf(begin, start + 1) >= 0) {
-            throw new SwarmFileException(false, "holds more than one " + name(title) + ": give each its own file");
+            throw new SwarmFileException(false, "contains more than one " + name(title) + ": give each its own file");
         }
-        return checked(text.substring(start + begin.length(), end));
+        return decode(text.substring(start + begin.length(), end));
     }
 
     private static String name(String title) {
         return "murmur " + title.toLowerCase(Locale.ROOT);
     }
 
-    private static Bytes checked(String lines) throws SwarmFileException {
+    private static Bytes decode(String lines) throws SwarmFileException {
         byte[] bytes;
         try {
-            // mail programs begin the lines of a quoted mail with this sign
+            // Mail programs prefix quoted lines with ">".
             bytes = Base64.getDecoder()
-                    .decode(FOREIGN.matcher(lines).replaceAll("").replace(">", ""));
+                    .decode(NON_PRINTABLE.matcher(lines).replaceAll("").replace(">", ""));
         } catch (IllegalArgumentException e) {
             throw damaged();
         }

@@ -20,13 +20,13 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Says who belongs to a swarm, and who votes first. */
+/** A swarm's certificate authority: issues and revokes passports, and signs voter sets. */
 public final class Authority {
-    /** A passport holds from a while before it is made on, because the clocks of agents may be behind. */
-    private static final Duration CLOCKS = Duration.ofHours(1);
+    /** Passports are backdated by this much, because an agent's clock may be behind. */
+    private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
-    /** A revocation covers the earlier passports of its agent, too. They may end later than the one that it names. */
-    private static final Duration REMEMBERED = Duration.ofDays(400);
+    /** A revocation also covers the agent's earlier passports, which may expire after the one that it names. */
+    private static final Duration REVOCATION_RETENTION = Duration.ofDays(400);
 
     private final OwnerKey key;
     private final InstantSource clock;
@@ -34,7 +34,6 @@ public final class Authority {
     private final SignatureCheck signatures = new VoteSignatures();
     private final Hasher hasher = new Hasher();
 
-    /** Makes the authority that has this key. */
     public Authority(OwnerKey key, InstantSource clock, SecureRandom random) {
         this.key = key;
         this.clock = clock;
@@ -42,11 +41,10 @@ public final class Authority {
     }
 
     /**
-     * Returns a passport for an agent.
+     * Issues a passport for an agent.
      *
-     * @param principal who answers for the agent
-     * @param weight of its vote; 0 for none
-     * @param lifetime how long it holds
+     * @param principal the person or team responsible for the agent
+     * @param weight its voting weight; 0 for a non-voter
      */
     public Passport issue(Request request, String principal, int weight, Duration lifetime) {
         long now = clock.millis();
@@ -56,52 +54,51 @@ public final class Authority {
                 request.name(),
                 principal,
                 weight,
-                now - CLOCKS.toMillis(),
+                now - CLOCK_SKEW.toMillis(),
                 now + lifetime.toMillis(),
                 Bytes.NONE);
         return unsigned.signed(key.sign(unsigned.subject(hasher)));
     }
 
-    /** Returns an epoch with this authority's word for it. */
+    /** Signs an epoch, which makes it a trust anchor for certificates. */
     public SignedEpoch sign(Epoch epoch) {
         return new SignedEpoch(epoch, key.sign(SignedEpoch.subject(epoch, hasher)));
     }
 
-    /** Returns whether a way to an epoch begins with one that this authority signed, and each step was decided. */
+    /** Returns whether the trail starts at an epoch that this authority signed, and every link in it was decided. */
     public boolean leads(EpochTrail trail) {
         return new CertificateCheck(signatures, hasher).refusal(trail, key.publicKey()) == null;
     }
 
-    /** Returns the revocation of a passport, and of those that the agent had before. */
+    /** Revokes a passport and all earlier passports of the same agent. */
     public Revocation revoke(Passport passport) {
-        long untilMillis = Math.max(passport.untilMillis(), clock.millis() + REMEMBERED.toMillis());
+        long untilMillis = Math.max(passport.untilMillis(), clock.millis() + REVOCATION_RETENTION.toMillis());
         Revocation unsigned = Revocation.of(passport, clock.millis(), untilMillis);
         return unsigned.signed(key.sign(unsigned.subject(hasher)));
     }
 
-    /** Returns why a passport does not hold now; null if it holds. */
+    /** Returns why a passport is invalid at the current time, or null if it is valid. */
     public Passport.@Nullable Flaw flaw(Passport passport) {
         return passport.flaw(key.publicKey(), clock.millis(), signatures, hasher);
     }
 
-    /** Returns whether this authority signed an epoch. */
-    public boolean hasSigned(SignedEpoch founding) {
-        return founding.isBy(key.publicKey(), signatures, hasher);
+    public boolean hasSigned(SignedEpoch epoch) {
+        return epoch.isBy(key.publicKey(), signatures, hasher);
     }
 
     /**
-     * Returns an epoch with the agents of these passports as its voters.
+     * Creates and signs an epoch whose voters are the holders of these passports.
      *
-     * @param rule how their weights follow from their stake and what they do
-     * @param before the epoch that it comes after; null for the first
+     * @param rule how weights are derived from stake and behaviour
+     * @param previous the epoch to replace; null for the first
      */
-    public SignedEpoch found(List<Passport> passports, WeightRule rule, @Nullable Epoch before) {
+    public SignedEpoch found(List<Passport> passports, WeightRule rule, @Nullable Epoch previous) {
         byte[] seed = new byte[Hash.BYTES];
         random.nextBytes(seed);
         List<Nominee> nominees = passports.stream()
                 .map(passport -> new Nominee(passport.key(), passport.weight(), passport.principal()))
                 .toList();
-        Epoch epoch = Epoch.named(before, clock.millis(), Hash.read(seed, 0), rule, nominees, hasher);
+        Epoch epoch = Epoch.named(previous, clock.millis(), Hash.read(seed, 0), rule, nominees, hasher);
         return sign(epoch);
     }
 }

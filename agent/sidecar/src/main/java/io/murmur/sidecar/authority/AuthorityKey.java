@@ -4,15 +4,15 @@ import io.murmur.protocol.wire.Bytes;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** The public key of a swarm's authority, as the configuration of an agent names it. */
+/** Reads the authority's public key from the setting {@code security.authority}. */
 public final class AuthorityKey {
     private AuthorityKey() {}
 
     /**
-     * Reads it.
+     * Returns the key.
      *
-     * @param setting the path of its file, or the text of that file
-     * @throws IllegalArgumentException if there is no such key
+     * @param setting the path of the key file, or the file's text
+     * @throws IllegalArgumentException if the key is missing or malformed
      */
     public static Bytes read(String setting) {
         try {

@@ -20,14 +20,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent's own passport, from a file that people replace while the agent runs. The agent works without one, too. A file with a
- * fault does not end the passport that the agent had before.
+ * Tracks this agent's passport file, which operators replace while the agent runs. The agent also works without a
+ * passport. An invalid file does not invalidate the passport that was loaded earlier.
  */
 public final class OwnPassport {
-    /** A passport that ends so soon is to be renewed. The alert {@code MurmurPassportEnds} knows the same time. */
-    private static final Duration SOON = Duration.ofDays(7);
+    /** How long before expiry the warnings start. The alert {@code MurmurPassportEnds} uses the same threshold. */
+    private static final Duration RENEWAL_WINDOW = Duration.ofDays(7);
 
-    private static final Duration REMINDER = Duration.ofDays(1);
+    private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
     private static final Logger LOG = System.getLogger(OwnPassport.class.getName());
 
     private final Path file;
@@ -38,14 +38,14 @@ public final class OwnPassport {
     private final SignatureCheck signatures = new VoteSignatures();
     private final Hasher hasher = new Hasher();
 
-    private @Nullable Look last;
-    private long remindMillis;
-    private volatile @Nullable Passport held;
+    private @Nullable Reading last;
+    private long nextWarningMillis;
+    private volatile @Nullable Passport loaded;
 
     /**
-     * The passport of an agent that has not looked for one.
+     * Creates a tracker that has not read the file yet.
      *
-     * @param authority the public key that has to sign it
+     * @param authority the public key that must have signed the passport
      * @param self the agent's public key
      */
     public OwnPassport(Path file, Bytes authority, Bytes self, Troubles troubles, InstantSource clock) {
@@ -57,102 +57,102 @@ public final class OwnPassport {
     }
 
     /**
-     * What was in the file.
+     * The result of reading the file.
      *
-     * @param version changes with the file; null if there is none
-     * @param passport null if it could not be read
-     * @param fault why not; null if it could
+     * @param version null if the file is missing
+     * @param passport null if the file is unreadable
+     * @param error why it is unreadable; null otherwise
      */
-    private record Look(
+    private record Reading(
             @Nullable FileVersion version,
             @Nullable Passport passport,
-            @Nullable String fault) {}
+            @Nullable String error) {}
 
-    /** Looks whether the file or the time has changed anything. Returns the passport that holds now; null if there is none. */
+    /** Reloads the file if it has changed, and checks expiry. Returns the valid passport, or null if there is none. */
     public @Nullable Passport look() {
         long nowMillis = clock.millis();
-        Look before = last;
+        Reading before = last;
         FileVersion version = FileVersion.of(file);
-        boolean isSame = before != null && Objects.equals(before.version, version);
-        // a file with a fault is read again, because a right to read it does not show in its version
-        Look now = before != null && isSame && before.passport != null ? before : read(version);
-        last = now;
-        if (now.passport != null) {
-            judge(now.passport, nowMillis);
-        } else if (isSame && now.fault != null) {
-            // a file that changes may be half written, so a fault counts at the second look
-            refuse(now.fault, nowMillis);
+        boolean unchanged = before != null && Objects.equals(before.version, version);
+        // An unreadable file is always retried, because a change of permissions does not change its version.
+        Reading reading = before != null && unchanged && before.passport != null ? before : read(version);
+        last = reading;
+        if (reading.passport != null) {
+            validate(reading.passport, nowMillis);
+        } else if (unchanged && reading.error != null) {
+            // A file that has just changed may be half written, so an error is reported only on the second poll.
+            reject(reading.error, nowMillis);
         }
         return current(nowMillis);
     }
 
-    private Look read(@Nullable FileVersion version) {
+    private Reading read(@Nullable FileVersion version) {
         try {
-            return new Look(version, SwarmFile.PASSPORT.read(file), null);
+            return new Reading(version, SwarmFile.PASSPORT.read(file), null);
         } catch (SwarmFileException e) {
-            return new Look(version, null, e.getMessage());
+            return new Reading(version, null, e.getMessage());
         }
     }
 
-    private void judge(Passport found, long nowMillis) {
-        Passport.Flaw flaw = found.flaw(authority, nowMillis, signatures, hasher);
-        if (flaw == null && found.key().equals(self)) {
-            accept(found);
+    private void validate(Passport passport, long nowMillis) {
+        Passport.Flaw flaw = passport.flaw(authority, nowMillis, signatures, hasher);
+        if (flaw == null && passport.key().equals(self)) {
+            accept(passport);
             return;
         }
-        refuse(
+        reject(
                 switch (flaw) {
                     case FOREIGN -> file + " is not signed by the key in security.authority";
                     case EARLY ->
-                        file + " holds from " + time(found.fromMillis())
-                                + " on only, by the clock of this machine, which may be wrong";
-                    case EXPIRED -> file + " ended at " + time(found.untilMillis());
-                    case null -> file + " is for agent " + id(found.key()) + ", and this one is " + id(self);
+                        file + " is not valid before " + time(passport.fromMillis())
+                                + ", according to this machine's clock, which may be wrong";
+                    case EXPIRED -> file + " expired at " + time(passport.untilMillis());
+                    case null -> file + " is for agent " + id(passport.key()) + ", and this one is " + id(self);
                 },
                 nowMillis);
     }
 
-    private void accept(Passport found) {
-        if (!found.equals(held)) {
-            held = found;
-            remindMillis = 0;
-            LOG.log(Logger.Level.INFO, "the agent has a passport until " + time(found.untilMillis()));
+    private void accept(Passport passport) {
+        if (!passport.equals(loaded)) {
+            loaded = passport;
+            nextWarningMillis = 0;
+            LOG.log(Logger.Level.INFO, "the agent has a passport until " + time(passport.untilMillis()));
         }
-        troubles.end(Trouble.PASSPORT, file + " is in order again");
+        troubles.end(Trouble.PASSPORT, file + " is valid again");
     }
 
-    private void refuse(String fault, long nowMillis) {
-        Passport other = current(nowMillis);
-        String reason = fault + "; put there what `murmur ca issue` makes of this agent's request"
-                + (other == null ? "" : ". Its passport from before holds until " + time(other.untilMillis()));
+    private void reject(String error, long nowMillis) {
+        Passport previous = current(nowMillis);
+        String reason = error + "; run `murmur ca issue` on this agent's request, and install the passport there"
+                + (previous == null ? "" : ". The previous passport is valid until " + time(previous.untilMillis()));
         String known = troubles.reason(Trouble.PASSPORT);
         troubles.begin(Trouble.PASSPORT, reason);
         if (!known.isEmpty() && !known.equals(reason)) {
-            // the log tells only the beginning of a trouble, and this is another file or another fault
+            // Only the start of a trouble is logged automatically, and this is a new reason.
             LOG.log(Logger.Level.WARNING, reason);
         }
     }
 
     private @Nullable Passport current(long nowMillis) {
-        Passport now = held;
-        if (now == null || nowMillis >= now.untilMillis()) {
+        Passport passport = loaded;
+        if (passport == null || nowMillis >= passport.untilMillis()) {
             return null;
         }
-        if (now.untilMillis() - nowMillis <= SOON.toMillis() && nowMillis >= remindMillis) {
-            remindMillis = nowMillis + REMINDER.toMillis();
+        if (passport.untilMillis() - nowMillis <= RENEWAL_WINDOW.toMillis() && nowMillis >= nextWarningMillis) {
+            nextWarningMillis = nowMillis + WARNING_INTERVAL.toMillis();
             LOG.log(
                     Logger.Level.WARNING,
-                    "the agent's passport ends at " + time(now.untilMillis())
-                            + ": have the authority make a new one with `murmur ca issue`, and put it in the place of "
+                    "the agent's passport expires at " + time(passport.untilMillis())
+                            + ": issue a new one with `murmur ca issue`, and use it to replace "
                             + file);
         }
-        return now;
-    }
+        return passport;
+}
 
-    /** Returns how long the agent still has a passport; 0 if it has none. For any thread. */
+    /** Returns the seconds until the passport expires, or 0 if there is none. Thread-safe. */
     public long secondsLeft() {
-        Passport now = held;
-        return now == null ? 0 : Math.max(0, (now.untilMillis() - clock.millis()) / 1_000);
+        Passport passport = loaded;
+        return passport == null ? 0 : Math.max(0, (passport.untilMillis() - clock.millis()) / 1_000);
     }
 
     private static String id(Bytes key) {

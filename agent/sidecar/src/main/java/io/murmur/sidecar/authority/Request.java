@@ -14,31 +14,31 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent asks the authority for a passport.
+ * An agent's request for a passport, the equivalent of a certificate signing request.
  *
  * @param key the agent's public key
- * @param name of the agent, for humans
- * @param signature the agent's, so that nobody asks with the key of another one
+ * @param name the agent's human-readable name
+ * @param signature proves that the requester has the private key
  */
 public record Request(Bytes key, String name, Bytes signature) {
     private static final int FORMAT = 1;
     private static final int SIGNATURE_BYTES = 64;
     private static final String SUFFIX = ".request";
 
-    /** Returns the request of an agent. */
+    /** Creates a signed request. */
     public static Request of(OwnerKey key, String name) {
         Request unsigned = new Request(key.publicKey(), name, Bytes.NONE);
         return new Request(unsigned.key, name, key.sign(unsigned.subject(new Hasher())));
     }
 
-    /** Writes the request into a folder, under the agent's name. Returns where it is. */
-    public Path write(Path folder) throws SwarmFileException {
-        Path file = folder.resolve(fileName() + SUFFIX);
+    /** Writes the request to {@code NAME.request} in a directory, and returns the path. */
+    public Path write(Path directory) throws SwarmFileException {
+        Path file = directory.resolve(fileName() + SUFFIX);
         SwarmFile.REQUEST.replace(file, this);
         return file;
     }
 
-    /** A name may hold anything, but a shell that expands {@code *.request} must not find an option or a path. */
+    /** Sanitises the name, so that a shell that expands {@code *.request} never sees an option or a path. */
     private String fileName() {
         String safe = name.replaceAll("[^\\p{L}\\p{N}._-]", "_").replaceFirst("^[.-]+", "");
         return safe.isEmpty() ? "agent" : safe;
@@ -53,17 +53,17 @@ public record Request(Bytes key, String name, Bytes signature) {
         return hasher.hash(Domain.REQUEST, bytes, 0, bytes.length);
     }
 
-    /** Returns whether the owner of the key asks. */
+    /** Returns whether the signature matches the key. */
     public boolean isGenuine(Hasher hasher) {
         return new VoteSignatures().isBy(key, subject(hasher), signature);
     }
 
-    /** Returns the only encoding. */
+    /** Returns the canonical encoding. */
     Bytes encode() {
         return unsigned().bytes(signature).toBytes();
     }
 
-    /** Reads a request; null if the bytes are none. Its signature may still be forged. */
+    /** Decodes a request without checking its signature. Returns null if the bytes are malformed. */
     static @Nullable Request read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);

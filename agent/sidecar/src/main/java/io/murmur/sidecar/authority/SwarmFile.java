@@ -30,75 +30,75 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kind of file that people, agents and the authority of a swarm give each other.
+ * A kind of armoured text file that operators, agents and the authority exchange.
  *
- * @param <T> what such a file holds
+ * @param <T> the decoded content
  */
 public final class SwarmFile<T> {
-    /** The secret of an authority. */
+    /** The authority's secret key. */
     public static final SwarmFile<OwnerKey> AUTHORITY_KEY = new SwarmFile<>(
             "AUTHORITY KEY",
-            "The secret key of a swarm's authority. With it anybody decides who belongs to the swarm: keep it offline.",
+            "The secret key of a swarm's authority. It controls who belongs to the swarm: keep it offline.",
             key -> Bytes.of(key.secret()),
             (bytes, hasher) -> bytes.length() == OwnerKey.SECRET_BYTES ? OwnerKey.of(bytes.toArray(), hasher) : null);
 
-    /** The public key of an authority. */
+    /** The authority's public key. */
     public static final SwarmFile<Bytes> AUTHORITY = new SwarmFile<>(
             "AUTHORITY PUBLIC KEY",
-            "The public key of a swarm's authority. Every agent needs it, and so does everybody who verifies.",
+            "The public key of a swarm's authority. Every agent and every verifier needs it.",
             key -> key,
             (bytes, hasher) -> bytes.length() == EpochVoter.KEY_BYTES ? bytes : null);
 
     /** An agent's request for a passport. */
     public static final SwarmFile<Request> REQUEST = new SwarmFile<>(
             "REQUEST",
-            "An agent asks for a passport. The authority of its swarm answers with: murmur ca issue FILE",
+            "An agent's request for a passport. To issue one: murmur ca issue FILE",
             Request::encode,
             Request::read);
 
-    /** The authority's word that an agent belongs to the swarm. */
+    /** An agent's identity, signed by the authority. */
     public static final SwarmFile<Passport> PASSPORT = new SwarmFile<>(
             "PASSPORT",
             "An agent's passport, signed by the authority of its swarm.",
             Passport::encode,
             (bytes, hasher) -> Passport.read(bytes));
 
-    /** The authority's word that a passport holds no longer. */
+    /** The revocation of a passport, signed by the authority. */
     public static final SwarmFile<Revocation> REVOCATION = new SwarmFile<>(
             "REVOCATION",
-            "The authority of a swarm revokes an agent's passport. To tell the swarm: murmur revoke FILE",
+            "The revocation of an agent's passport. To publish it: murmur revoke FILE",
             Revocation::encode,
             (bytes, hasher) -> Revocation.read(bytes));
 
-    /** The first voters of a swarm. */
+    /** A voter set signed by the authority: the first one, a replacement or a checkpoint. */
     public static final SwarmFile<SignedEpoch> FOUNDING = new SwarmFile<>(
             "FOUNDING",
             "The first voters of a swarm, signed by its authority.",
             SignedEpoch::encode,
             SignedEpoch::read);
 
-    /** The answer to a question, with what proves it. */
+    /** The result of a question, with its proof. */
     public static final SwarmFile<DecisionProof> CERTIFICATE = new SwarmFile<>(
             "CERTIFICATE",
             "A decision of a swarm. To check it: murmur verify FILE --authority authority.pub",
             DecisionProof::encode,
             DecisionProof::read);
 
-    /** How the present voters came to vote. */
+    /** The chain of epochs that leads to the current voter set. */
     public static final SwarmFile<EpochTrail> VOTERS = new SwarmFile<>(
             "VOTERS",
-            "The present voters of a swarm. Their authority confirms them with: murmur ca checkpoint FILE",
+            "The current voters of a swarm. To confirm them: murmur ca checkpoint FILE",
             EpochTrail::encode,
             EpochTrail::read);
 
-    /** What proves that a voter lied. */
+    /** Proof that a voter signed conflicting messages. */
     public static final SwarmFile<ProvenLie> EVIDENCE = new SwarmFile<>(
             "EVIDENCE",
-            "A voter signed two things that exclude each other. To check it: murmur verify FILE --authority authority.pub",
+            "A voter signed two conflicting messages. To check it: murmur verify FILE --authority authority.pub",
             ProvenLie::encode,
             ProvenLie::read);
 
-    /** More than a certificate of 160 voters has whose weights changed every day for years. */
+    /** Exceeds the certificate of 160 voters whose weights have changed daily for years. */
     private static final int BYTES_MAX = 128 << 20;
 
     private final String title;
@@ -114,18 +114,18 @@ public final class SwarmFile<T> {
         this.decode = decode;
     }
 
-    /** Returns the text of a file that holds this. */
+    /** Returns the text of the file. */
     public String text(T content) {
         return note + "\n" + Armour.write(title, encode.apply(content));
     }
 
-    /** Returns the encoding of what a file holds, which may still be wrong inside. */
+    /** Returns a file's content after verifying its checksum, without decoding it. */
     public Bytes bytes(Path file) throws SwarmFileException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(BYTES_MAX);
             if (bytes.length == BYTES_MAX) {
-                throw new IOException("it is far too long");
+                throw new IOException("it is too large");
             }
         } catch (NoSuchFileException e) {
             throw new SwarmFileException(false, "there is no file " + file);
@@ -139,7 +139,7 @@ public final class SwarmFile<T> {
         }
     }
 
-    /** Returns whether a file holds something of this kind, which may be damaged. */
+    /** Returns whether a file is of this kind, even if it is damaged. */
     public boolean isIn(Path file) {
         try {
             Bytes _ = bytes(file);
@@ -149,28 +149,26 @@ public final class SwarmFile<T> {
         }
     }
 
-    /** Reads a file. */
     public T read(Path file) throws SwarmFileException {
-        return decoded(bytes(file), file.toString());
+        return decodeOrThrow(bytes(file), file.toString());
     }
 
-    /** Reads the text of a file. */
     public T parse(String text) throws SwarmFileException {
-        return decoded(Armour.read(title, text.getBytes(StandardCharsets.UTF_8)), "the text");
+        return decodeOrThrow(Armour.read(title, text.getBytes(StandardCharsets.UTF_8)), "the text");
     }
 
-    private T decoded(Bytes bytes, String source) throws SwarmFileException {
+    private T decodeOrThrow(Bytes bytes, String source) throws SwarmFileException {
         T content = decode.apply(bytes, new Hasher());
         if (content == null) {
-            throw new SwarmFileException(false, source + " is of a version that this program does not know");
+            throw new SwarmFileException(false, source + " has an unsupported format version");
         }
         return content;
     }
 
     /**
-     * Writes a new file that only its owner may read.
+     * Creates a file that only its owner can read.
      *
-     * @throws FileAlreadyExistsException if there is one, which stays as it is
+     * @throws FileAlreadyExistsException if the file exists; it is left unchanged
      */
     public void createSecretly(Path file, T content) throws FileAlreadyExistsException, SwarmFileException {
         boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
@@ -183,39 +181,39 @@ public final class SwarmFile<T> {
     }
 
     /**
-     * Writes a new file.
+     * Creates a file.
      *
-     * @throws FileAlreadyExistsException if there is one, which stays as it is
+     * @throws FileAlreadyExistsException if the file exists; it is left unchanged
      */
     public void create(Path file, T content) throws FileAlreadyExistsException, SwarmFileException {
         write(file, content);
     }
 
-    /** Writes a file in the place of another one. A reader sees the old one or the new one, and no half of them. */
+    /** Creates or atomically replaces a file. */
     public void replace(Path file, T content) throws SwarmFileException {
         try {
-            Path draft = file.resolveSibling(file.getFileName() + ".new");
-            Files.deleteIfExists(draft);
-            write(draft, content);
-            Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            Path temporary = file.resolveSibling(file.getFileName() + ".new");
+            Files.deleteIfExists(temporary);
+            write(temporary, content);
+            Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw unwritten(file, e);
+            throw writeFailure(file, e);
         }
     }
 
     private void write(Path file, T content, FileAttribute<?>... attributes)
             throws FileAlreadyExistsException, SwarmFileException {
         try {
-            Path folder = file.toAbsolutePath().getParent();
-            if (folder != null) {
-                Files.createDirectories(folder);
+            Path directory = file.toAbsolutePath().getParent();
+            if (directory != null) {
+                Files.createDirectories(directory);
             }
             Files.createFile(file, attributes);
             fill(file, content);
         } catch (FileAlreadyExistsException e) {
             throw e;
         } catch (IOException e) {
-            throw unwritten(file, e);
+            throw writeFailure(file, e);
         }
     }
 
@@ -227,25 +225,25 @@ public final class SwarmFile<T> {
             }
             channel.force(true);
         } catch (IOException e) {
-            // half a file would stand in the way of a whole one
+            // A partial file would block the next attempt.
             Files.deleteIfExists(file);
             throw e;
         }
     }
 
-    private static SwarmFileException unwritten(Path file, IOException why) {
-        return why instanceof SwarmFileException known
+    private static SwarmFileException writeFailure(Path file, IOException cause) {
+        return cause instanceof SwarmFileException known
                 ? known
-                : new SwarmFileException(false, "cannot write " + file + reason(why));
+                : new SwarmFileException(false, "cannot write " + file + reason(cause));
     }
 
-    /** The messages of these exceptions are mostly the name of the file. */
-    private static String reason(IOException why) {
-        return switch (why) {
-            case AccessDeniedException _ -> ": that is not allowed";
-            case NoSuchFileException _ -> ": there is no such folder";
+    /** The messages of these exceptions usually contain only the file name. */
+    private static String reason(IOException cause) {
+        return switch (cause) {
+            case AccessDeniedException _ -> ": permission denied";
+            case NoSuchFileException _ -> ": no such directory";
             case FileSystemException known -> known.getReason() == null ? "" : ": " + known.getReason();
-            default -> ": " + why.getMessage();
+            default -> ": " + cause.getMessage();
         };
     }
 }

@@ -2,7 +2,7 @@ package io.murmur.sidecar.authority;
 
 import java.io.IOException;
 
-/** A file cannot be read or written, or does not hold what it should. */
+/** Thrown if a {@link SwarmFile} cannot be read or written, or has the wrong content. */
 public final class SwarmFileException extends IOException {
     private final boolean damaged;
 
@@ -11,7 +11,7 @@ public final class SwarmFileException extends IOException {
         this.damaged = damaged;
     }
 
-    /** Returns whether the file once held the right thing, and was changed since. */
+    /** Returns whether the file is of the expected kind, but truncated or corrupted. */
     public boolean isDamaged() {
         return damaged;
     }

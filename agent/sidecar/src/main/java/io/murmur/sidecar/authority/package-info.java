@@ -1,6 +1,7 @@
 /**
- * The authority of a swarm, which says who belongs to it and who votes. All that it exchanges with people and agents are
- * files of text ({@link io.murmur.sidecar.authority.SwarmFile}), so it needs no agent and no network.
+ * The certificate authority and the files that it signs. It exchanges only text files
+ * ({@link io.murmur.sidecar.authority.SwarmFile}) with operators and agents, so it needs neither an agent nor a
+ * network.
  */
 @NullMarked
 package io.murmur.sidecar.authority;

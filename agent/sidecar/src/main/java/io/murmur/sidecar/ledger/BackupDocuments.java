@@ -3,22 +3,22 @@ package io.murmur.sidecar.ledger;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the API reads and answers about restores and erasures. */
+/** The request and response bodies for restores and erasures. */
 public final class BackupDocuments {
     private BackupDocuments() {}
 
     /**
-     * The backup that is to be restored.
+     * Describes the backup to restore.
      *
      * @param counter the highest version or fencing token in the backup
-     * @param margin how far versions and fencing tokens are raised above it, and above those of this ledger
-     * @param shardBytes how much room its rows need in each shard of this ledger
-     * @param replace whether the ledger may have keys or sessions
+     * @param margin how far versions and fencing tokens are raised above those of the backup and of this ledger
+     * @param shardBytes the space that its rows need in each shard of this ledger
+     * @param replace whether to proceed although the ledger has keys or sessions
      */
     public record RestoreRequestDocument(long counter, long margin, List<Long> shardBytes, boolean replace) {}
 
     /**
-     * A restore that has begun. The ledger serves no keys until it is finished.
+     * A restore in progress. The ledger serves no keys until it is finished.
      *
      * @param restore its id
      * @param version the version of every restored key; later versions and fencing tokens are higher
@@ -34,7 +34,7 @@ public final class BackupDocuments {
     public record ErasureDocument(boolean complete, List<ErasedReplicaDocument> replicas) {}
 
     /**
-     * One replica in an erasure.
+     * One replica's result in an erasure.
      *
      * @param shard its shard
      * @param agent the name of its agent; empty if no agent is known to have the shard

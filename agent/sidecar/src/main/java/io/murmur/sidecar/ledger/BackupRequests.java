@@ -19,32 +19,32 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Answers one request for a backup, a restore or an erasure. */
+/** Handles one backup, restore or erasure request. */
 record BackupRequests(LedgerCalls calls, ApiRequest request) {
 
     ApiResponse backup() throws ApiException {
         BackupSource source = calls.administer(LedgerAdmin::backup);
-        return ApiResponse.download(channel -> new BackupStream(source, channel).begin());
+        return ApiResponse.download(channel -> new BackupStream(source, channel).start());
     }
 
-    ApiResponse beginRestore() throws ApiException {
-        RestoreRequestDocument wanted = restoreRequest();
-        LedgerRestore.Begun begun = calls.administer(admin ->
-                        admin.restore().begin(wanted.counter(), wanted.margin(), wanted.shardBytes(), wanted.replace()))
+    ApiResponse startRestore() throws ApiException {
+        RestoreRequestDocument body = restoreRequest();
+        LedgerRestore.Begun started = calls.administer(admin ->
+                        admin.restore().begin(body.counter(), body.margin(), body.shardBytes(), body.replace()))
                 .orElseThrow(() -> new ApiException(Problem.of(
                         ProblemKind.IN_USE, "it has keys, sessions or an unfinished restore; nothing was changed")));
-        return ApiResponse.json(200, new RestoreDocument(HexFormat.of().toHexDigits(begun.id()), begun.version()));
+        return ApiResponse.json(200, new RestoreDocument(HexFormat.of().toHexDigits(started.id()), started.version()));
     }
 
     private RestoreRequestDocument restoreRequest() throws ApiException {
         try {
-            RestoreRequestDocument wanted = Json.readStrictly(request.body(), RestoreRequestDocument.class);
-            if (wanted == null
-                    || wanted.shardBytes() == null
-                    || wanted.shardBytes().contains(null)) {
+            RestoreRequestDocument body = Json.readStrictly(request.body(), RestoreRequestDocument.class);
+            if (body == null
+                    || body.shardBytes() == null
+                    || body.shardBytes().contains(null)) {
                 throw new IllegalArgumentException("shardBytes needs a number for each shard");
             }
-            return wanted;
+            return body;
         } catch (IllegalArgumentException e) {
             throw new ApiException(Problem.badRequest(String.valueOf(e.getMessage())));
         }
@@ -66,9 +66,9 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
         });
     }
 
-    ApiResponse erase(ConfigDuration usualDeadline) throws ApiException {
+    ApiResponse erase(ConfigDuration defaultDeadline) throws ApiException {
         Duration wait = request.sent(LedgerRoutes.DEADLINE) == null
-                ? Duration.ofNanos(usualDeadline.nanos())
+                ? Duration.ofNanos(defaultDeadline.nanos())
                 : LedgerCalls.time(request, LedgerRoutes.DEADLINE, Duration.ofMillis(1), LedgerLimits.DEADLINE_MAX);
         List<ErasedReplicaDocument> replicas = calls.administer(admin -> admin.erase(wait)).stream()
                 .map(outcome -> new ErasedReplicaDocument(

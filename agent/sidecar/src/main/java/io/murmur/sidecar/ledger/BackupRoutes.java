@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes for backups, restores and erasures of the ledger. The handlers are lambdas, as in {@link LedgerRoutes}.
+ * The routes for backups, restores and erasures. Handlers must be lambdas, as in {@link LedgerRoutes}.
  *
- * @param host null at an agent without the ledger
+ * @param host null if this agent does not run the ledger
  */
 record BackupRoutes(Node node, @Nullable LedgerHost host) {
 
@@ -25,14 +25,14 @@ record BackupRoutes(Node node, @Nullable LedgerHost host) {
                         Route.post(
                                         "/v1/ledger-backups",
                                         request -> requests(request).backup())
-                                .does("Streams a backup of one moment. It is complete only if its checksum is right.")
+                                .does("Streams a consistent backup. It is complete only if its checksum matches.")
                                 .tells(200, "application/octet-stream", null)
                                 .refuses(ProblemKind.CONTENDED, ProblemKind.WATCHERS, ProblemKind.COMPACTED),
                         Route.post(
                                         "/v1/ledger-restores",
-                                        request -> requests(request).beginRestore())
+                                        request -> requests(request).startRestore())
                                 .does(
-                                        "Begins a restore: drops all keys, and serves none until the restore is finished.")
+                                        "Starts a restore: drops all keys, and serves none until the restore is finished.")
                                 .reads(RestoreRequestDocument.class)
                                 .tells(RestoreDocument.class)
                                 .refuses(
@@ -57,7 +57,7 @@ record BackupRoutes(Node node, @Nullable LedgerHost host) {
                                         "/v1/ledger-erasures",
                                         request -> requests(request)
                                                 .erase(node.config().ledger().deadline()))
-                                .does("Has all replicas remove deleted and overwritten values from their files.")
+                                .does("Makes all replicas remove deleted and overwritten values from their files.")
                                 .takes(LedgerRoutes.DEADLINE)
                                 .tells(ErasureDocument.class))
                 .map(route -> route.needs(AccessRole.ADMIN).refuses(ProblemKind.NO_LEDGER, ProblemKind.NO_QUORUM))

@@ -10,8 +10,8 @@ import io.netty.handler.codec.http.LastHttpContent;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends a backup to one client. It reads the next frame only when the last one is written, so a slow client costs one
- * frame of memory. Belongs to the connection's loop.
+ * Streams a backup to one client. The next frame is read only after the last one is written, so a slow client costs one
+ * frame of memory. Runs on the connection's event loop.
  */
 final class BackupStream implements ChangeStream {
     private final BackupSource source;
@@ -22,13 +22,13 @@ final class BackupStream implements ChangeStream {
         this.channel = channel;
     }
 
-    BackupStream begin() {
+    BackupStream start() {
         var _ = channel.closeFuture().addListener(_ -> Thread.startVirtualThread(source::close));
         sendNext();
         return this;
     }
 
-    /** The completion of each write drives this stream instead. */
+    /** Does nothing, because write completions drive this stream. */
     @Override
     public void drain() {}
 

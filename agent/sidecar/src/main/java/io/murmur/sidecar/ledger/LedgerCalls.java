@@ -18,9 +18,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * Calls the ledger for one request, and turns its failures into problems.
+ * Calls the ledger on behalf of one request, and maps its failures to problems.
  *
- * @param ledger with the request's deadline and trace
+ * @param ledger carries the request's deadline and trace
  */
 record LedgerCalls(LedgerHost host, Ledger ledger) {
     static LedgerCalls of(LedgerHost host, ApiRequest request) throws ApiException {
@@ -33,35 +33,35 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
                                 time(request, LedgerRoutes.DEADLINE, Duration.ofMillis(1), LedgerLimits.DEADLINE_MAX)));
     }
 
-    /** Waits for an answer, and measures how long it takes. */
+    /** Waits for the result, and records the latency. */
     <T> T ask(Function<Ledger, CompletableFuture<T>> call) throws ApiException {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         String error = "";
         try {
             return call.apply(ledger).join();
         } catch (CompletionException e) {
             error = Documents.lower(LedgerException.of(e).reason());
-            throw refusal(e);
+            throw toApiException(e);
         } finally {
-            host.requested(System.nanoTime() - began, error);
+            host.requested(System.nanoTime() - startNanos, error);
         }
     }
 
-    /** Waits for an answer whose time says nothing about the ledger, because other users decide it. */
+    /** Waits for the result without recording the latency, which depends on other clients, as for a lock. */
     <T> T await(Function<Ledger, CompletableFuture<T>> call) throws ApiException {
         try {
             return call.apply(ledger).join();
         } catch (CompletionException e) {
-            throw refusal(e);
+            throw toApiException(e);
         }
     }
 
-    /** Runs a part of a backup, a restore or an erasure. */
+    /** Runs a step of a backup, a restore or an erasure. */
     <T> T administer(Function<LedgerAdmin, T> call) throws ApiException {
         try {
             return call.apply(host.admin());
         } catch (LedgerException e) {
-            throw refusal(e);
+            throw toApiException(e);
         }
     }
 
@@ -73,7 +73,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
         return HexFormat.fromHexDigitsToLong(text);
     }
 
-    private static ApiException refusal(Throwable thrown) {
+    private static ApiException toApiException(Throwable thrown) {
         LedgerException failure = LedgerException.of(thrown);
         ProblemKind kind = switch (failure.reason()) {
             case INVALID -> ProblemKind.BAD_REQUEST;
@@ -87,11 +87,11 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
         return new ApiException(Problem.of(kind, failure.getMessage()));
     }
 
-    /** Returns the name in a request's path. */
+    /** Returns the key, lock name or id in the request's path. */
     static String name(ApiRequest request) throws ApiException {
         String name = Documents.text(request.key());
         if (name == null) {
-            throw new ApiException(Problem.badRequest("names in the ledger are UTF-8"));
+            throw new ApiException(Problem.badRequest("names in the ledger must be UTF-8"));
         }
         return name;
     }
@@ -104,7 +104,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
                 return Duration.ofNanos(nanos);
             }
         } catch (IllegalArgumentException | ArithmeticException e) {
-            // refused below
+            // Rejected below.
         }
         throw new ApiException(Problem.badRequest(parameter.name() + " must be a time from "
                 + new ConfigDuration(min.toNanos()) + " to " + new ConfigDuration(max.toNanos())));

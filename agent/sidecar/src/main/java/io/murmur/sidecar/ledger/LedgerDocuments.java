@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What the API reads and answers about the keys of the ledger. */
+/** The request and response bodies for the ledger's keys, status and proofs. */
 public final class LedgerDocuments {
     private LedgerDocuments() {}
 
     /**
-     * A key of the ledger, as a request found or left it.
+     * A ledger key, as a request read or wrote it.
      *
      * @param key the key
-     * @param version grows with every write of the key; 0 if the key is missing
+     * @param version increases with every write of the key; 0 if the key is missing
      * @param value the value as text; absent if it is not UTF-8, or was not read
      * @param valueBase64 the value in Base64; present only if it is not UTF-8
      */
@@ -45,7 +45,7 @@ public final class LedgerDocuments {
             return new LedgerKeyDocument(found.key(), found.version(), null, null);
         }
 
-        /** Returns the value, in whichever way it is written. */
+        /** Returns the value from whichever field contains it. */
         public byte[] bytes() {
             return value != null
                     ? value.getBytes(StandardCharsets.UTF_8)
@@ -54,12 +54,12 @@ public final class LedgerDocuments {
     }
 
     /**
-     * A page of keys of the ledger.
+     * A page of ledger keys.
      *
-     * @param keys in their order
+     * @param keys in sorted order
      * @param next the {@code after} of the next page; absent on the last one
      * @param cursor the {@code since} of a watch that misses no later change
-     * @param snapshot the `snapshot` of the next page; present only if the request had one
+     * @param snapshot the {@code snapshot} of the next page; present only if the request had one
      */
     public record LedgerKeysDocument(
             List<LedgerKeyDocument> keys,
@@ -68,9 +68,9 @@ public final class LedgerDocuments {
             @Nullable String snapshot) {}
 
     /**
-     * A transaction of the ledger.
+     * A ledger transaction.
      *
-     * @param steps 1 to 128 steps; each sees the effects of those before it
+     * @param steps 1 to 128 steps; each sees the effects of the preceding ones
      */
     public record TransactionDocument(List<StepDocument> steps) {}
 
@@ -79,11 +79,11 @@ public final class LedgerDocuments {
      *
      * @param op {@code get}, {@code put}, {@code delete}, {@code add}, {@code expect} or {@code call}
      * @param key the key; with {@code token} the lock, and with {@code machine} the partition
-     * @param value what {@code put} writes, {@code expect} compares, or {@code call} hands to its machine
-     * @param valueBase64 the same in Base64, instead
+     * @param value what {@code put} writes, {@code expect} compares, or {@code call} passes to its state machine
+     * @param valueBase64 the value in Base64, as an alternative
      * @param version for {@code expect}: the version that the key must have; 0 if it must be missing
      * @param token for {@code expect}: the fencing token with which the lock must be held
-     * @param amount for {@code add}: what is added to the decimal number under the key
+     * @param amount for {@code add}: the amount to add to the key's decimal value
      * @param machine for {@code call}: the name of the state machine
      */
     public record StepDocument(
@@ -97,12 +97,12 @@ public final class LedgerDocuments {
             @Nullable String machine) {}
 
     /**
-     * How a transaction ended.
+     * The result of a transaction.
      *
-     * @param committed whether all steps were taken; otherwise none was
-     * @param refusedStep the step that refused, counted from 0; absent if committed
-     * @param reason why it refused; absent if committed
-     * @param results one for each step if committed; otherwise what the refusing step found
+     * @param committed whether all steps were applied; otherwise none was
+     * @param refusedStep the index of the step that failed, from 0; absent if committed
+     * @param reason why that step failed; absent if committed
+     * @param results one for each step if committed; otherwise what the failed step read
      */
     public record TransactionResultDocument(
             boolean committed,
@@ -111,26 +111,27 @@ public final class LedgerDocuments {
             List<LedgerKeyDocument> results) {}
 
     /**
-     * What this agent knows of the ledger.
+     * The ledger's status, as this agent sees it.
      *
      * @param ledger its id; empty until it is founded
-     * @param shards all of them
-     * @param troubles what is wrong, a line each; empty only if every shard has all its replicas caught up
+     * @param shards all shards
+     * @param troubles one line for each health problem; empty only if all replicas of all shards are caught up
      */
     public record LedgerStatusDocument(String ledger, List<ShardDocument> shards, List<String> troubles) {}
 
     /**
-     * A shard. The numbers are those of this agent's replica, and 0 if it has none.
+     * A shard. The numbers describe this agent's replica, and are 0 if it has none.
      *
      * @param shard its number, from 0
-     * @param part of this agent: {@code leader}, {@code follower}, {@code candidate}, {@code joining} or {@code none}
+     * @param part this agent's role: {@code leader}, {@code follower}, {@code candidate}, {@code joining} or
+     *     {@code none}
      * @param leader the name of its leader; empty if none is known
      * @param members the names of the agents with a replica
-     * @param term of Raft
-     * @param commitIndex the last entry of the log that a quorum is known to hold
-     * @param appliedIndex the last entry that is applied
-     * @param keys the number of keys, and of records of state machines
-     * @param bytes what counts against {@code ledger.shardSize}
+     * @param term the Raft term
+     * @param commitIndex the last log entry that is known to be committed
+     * @param appliedIndex the last log entry that is applied
+     * @param keys the number of keys and state machine records
+     * @param bytes the size that counts against {@code ledger.shardSize}
      * @param snapshotBytes the size of the last snapshot
      */
     public record ShardDocument(
@@ -160,17 +161,17 @@ public final class LedgerDocuments {
     }
 
     /**
-     * Everything that a stranger needs to check a key of the ledger.
+     * Everything that a third party needs to verify a ledger key.
      *
      * @param content the key with its value, or with version 0 if it is missing
      * @param ledger the id of the ledger
      * @param shard the shard of the key
      * @param shards the number of shards
-     * @param position how many changes the shard had had
+     * @param position the number of changes that the shard had applied
      * @param write the version of a past write, if the root covers only that; absent if it covers all keys of the shard
      * @param shardRoot the Merkle root
-     * @param path from the key to that root, in Base64
-     * @param anchor proves the gossiped entry that tells that root
+     * @param path the Merkle path from the key to that root, in Base64
+     * @param anchor the proof of the gossiped entry that contains that root
      */
     public record LedgerProofDocument(
             LedgerKeyDocument content,
@@ -197,7 +198,7 @@ public final class LedgerDocuments {
         }
 
         /**
-         * Returns the part from the key to its shard's root.
+         * Returns the proof from the key to its shard's root.
          *
          * @throws IllegalArgumentException if a field is malformed
          */

@@ -5,16 +5,16 @@ import io.murmur.ledger.api.LedgerEvent;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** What the log says of the ledger. Its troubles are logged like the agent's others. */
+/** Logs the ledger's events. Its troubles are logged with the agent's other troubles. */
 final class LedgerLines {
     private static final Logger LOG = Logger.getLogger(LedgerLines.class.getName());
 
-    /** The field keeps it alive, because the JDK forgets the level of a logger without references. */
+    /** A strong reference, because the JDK forgets the level of a logger that is garbage collected. */
     private static final Logger RATIS = Logger.getLogger("org.apache.ratis");
 
     private LedgerLines() {}
 
-    /** Ratis logs every failed heartbeat with a stack trace, so it is heard only for debugging. */
+    /** Enables the Ratis log only at debug level, because it logs every failed heartbeat with a stack trace. */
     static void follow(Config.Log settings) {
         Level wanted = settings.level() == Config.LogLevel.DEBUG ? Level.INFO : Level.OFF;
         if (!wanted.equals(RATIS.getLevel())) {
@@ -24,7 +24,7 @@ final class LedgerLines {
 
     static void log(LedgerEvent event) {
         switch (event) {
-            case LedgerEvent.Joined it -> LOG.info("this agent is in the ledger " + it.ledger());
+            case LedgerEvent.Joined it -> LOG.info("this agent has joined the ledger " + it.ledger());
             case LedgerEvent.LeaderChanged it ->
                 LOG.info(it.leader() + " leads shard " + it.shard() + " in term " + it.term());
             case LedgerEvent.Moved it ->

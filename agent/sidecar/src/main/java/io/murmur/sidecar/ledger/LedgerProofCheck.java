@@ -17,49 +17,50 @@ import io.murmur.sidecar.security.ProofCheck.Finding;
 import java.util.Base64;
 import java.util.List;
 
-/** Checks the chain from a key of the ledger to a swarm root, without an agent. */
+/** Verifies the chain from a ledger key to a swarm root, without an agent. */
 public final class LedgerProofCheck {
     private LedgerProofCheck() {}
 
     /**
-     * Checks that a value is under its shard's root, and that a gossiped entry under the swarm root tells this root.
+     * Verifies that a value is under its shard's root, and that a gossiped entry under the swarm root contains that
+     * root.
      *
-     * @param path from the entry to the swarm root, in Base64
-     * @param entry in Base64
-     * @param signers the agents whose word on a root counts; empty for every agent of the swarm
+     * @param path the Merkle path from the entry to the swarm root, in Base64
+     * @param entry the gossiped entry, in Base64
+     * @param signers the agents trusted to sign a shard's root; empty to trust every member
      * @throws IllegalArgumentException if the entry is not Base64
      */
     public static Finding check(LedgerProof proof, String path, String entry, Hash swarmRoot, List<Writer> signers) {
         if (!KeyTree.verifies(proof)) {
-            return no("the value does not lead to the root of its shard");
+            return notProved("the value does not lead to the root of its shard");
         }
         Hasher hasher = new Hasher();
         byte[] bytes = Base64.getDecoder().decode(entry);
         if (!(Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT)
-                        instanceof Entry.Decoding.Decoded(Entry note))
-                || !tells(note, proof.root())) {
-            return no("the gossiped entry does not tell the root of this shard");
+                        instanceof Entry.Decoding.Decoded(Entry anchor))
+                || !containsRoot(anchor, proof.root())) {
+            return notProved("the gossiped entry does not contain the root of this shard");
         }
-        Finding anchored = ProofCheck.check(Scope.SWARM, note.keyBytes(), path, entry, swarmRoot);
+        Finding anchored = ProofCheck.check(Scope.SWARM, anchor.keyBytes(), path, entry, swarmRoot);
         if (!anchored.holds()) {
             return anchored;
         }
-        Writer signer = OwnerKey.sealerOf(note, hasher);
-        String signed = "signed by " + (signer == null ? "nobody" : signer.hex());
+        Writer signer = OwnerKey.sealerOf(anchor, hasher);
+        String signed = "signed by " + (signer == null ? "no agent" : signer.hex());
         if (!signers.isEmpty() && (signer == null || !signers.contains(signer))) {
-            return no("the root of the shard is " + signed);
+            return notProved("the root of the shard is " + signed);
         }
         return new Finding(true, "verified: the root of the shard is under this swarm root, " + signed);
     }
 
-    /** An application can write the same text, but not under such a name. */
-    private static boolean tells(Entry note, LedgerRoot root) {
-        return note.kind() == Kind.INLINE
-                && LedgerGossip.name(note.keyBytes()).startsWith(LedgerGossip.ROOT)
-                && Bytes.of(note.value()).equals(LedgerRoots.note(root));
+    /** Checks the name too: an application can write the same value, but not under a reserved name. */
+    private static boolean containsRoot(Entry anchor, LedgerRoot root) {
+        return anchor.kind() == Kind.INLINE
+                && LedgerGossip.name(anchor.keyBytes()).startsWith(LedgerGossip.ROOT)
+                && Bytes.of(anchor.value()).equals(LedgerRoots.note(root));
     }
 
-    private static Finding no(String why) {
-        return new Finding(false, "NOT PROVED: " + why);
+    private static Finding notProved(String reason) {
+        return new Finding(false, "NOT PROVED: " + reason);
     }
 }

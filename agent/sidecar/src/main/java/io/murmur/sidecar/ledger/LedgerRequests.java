@@ -31,7 +31,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers one request about keys of the ledger. */
+/** Handles one request for the ledger's keys or status. */
 record LedgerRequests(LedgerCalls calls, ApiRequest request) {
     ApiResponse get() throws ApiException {
         String key = LedgerCalls.name(request);
@@ -39,25 +39,25 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         if (!found.exists()) {
             throw new ApiException(Problem.notFound("the ledger has no such key"));
         }
-        ApiResponse answer = request.accepts("application/octet-stream")
+        ApiResponse response = request.accepts("application/octet-stream")
                 ? ApiResponse.bytes(found.value().toArray())
                 : ApiResponse.json(200, LedgerKeyDocument.of(found));
-        return tagged(answer, found);
+        return withEtag(response, found);
     }
 
     ApiResponse put() throws ApiException {
         LedgerValue written = change(new LedgerStep.Put(LedgerCalls.name(request), Bytes.of(request.body())));
-        ApiResponse answer = ApiResponse.json(200, LedgerKeyDocument.bare(written));
-        answer.written = Long.toString(written.version());
-        return tagged(answer, written);
+        ApiResponse response = ApiResponse.json(200, LedgerKeyDocument.bare(written));
+        response.written = Long.toString(written.version());
+        return withEtag(response, written);
     }
 
     ApiResponse delete() throws ApiException {
         return ApiResponse.json(200, LedgerKeyDocument.bare(change(new LedgerStep.Delete(LedgerCalls.name(request)))));
     }
 
-    private static ApiResponse tagged(ApiResponse answer, LedgerValue value) {
-        return answer.with("ETag", "\"" + value.version() + "\"");
+    private static ApiResponse withEtag(ApiResponse response, LedgerValue value) {
+        return response.with("ETag", "\"" + value.version() + "\"");
     }
 
     private LedgerValue change(LedgerStep step) throws ApiException {
@@ -80,13 +80,13 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         List<LedgerKeyDocument> results = IntStream.range(0, steps.size())
                 .mapToObj(i -> result(steps.get(i), result.values().get(i)))
                 .toList();
-        ApiResponse answer = ApiResponse.json(200, new TransactionResultDocument(true, null, null, results));
-        answer.keys = steps.stream()
+        ApiResponse response = ApiResponse.json(200, new TransactionResultDocument(true, null, null, results));
+        response.keys = steps.stream()
                 .filter(LedgerRequests::writes)
                 .map(LedgerStep::key)
                 .distinct()
                 .toList();
-        return answer;
+        return response;
     }
 
     private static LedgerKeyDocument result(LedgerStep step, LedgerValue value) {
@@ -133,14 +133,14 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         LedgerWatch watch = calls.ask(ledger -> ledger.watch(prefix, since));
         return ApiResponse.stream(channel -> {
             LedgerStream stream = new LedgerStream(watch, new EventStream(channel));
-            stream.begin(heartbeatNanos);
+            stream.start(heartbeatNanos);
             return stream;
         });
     }
 
     private String text(Parameter parameter) throws ApiException {
         if (request.all(parameter).size() > 1) {
-            throw new ApiException(Problem.badRequest("the ledger takes one " + parameter.name()));
+            throw new ApiException(Problem.badRequest("the ledger accepts only one " + parameter.name()));
         }
         return Objects.requireNonNullElse(request.sent(parameter), "");
     }
@@ -149,7 +149,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         String key = LedgerCalls.name(request);
         String version = request.sent(LedgerRoutes.VERSION);
         if (version != null && !version.matches("[1-9][0-9]{0,17}")) {
-            throw new ApiException(Problem.badRequest("version must be one that a write has given, from 1"));
+            throw new ApiException(Problem.badRequest("version must be the version of a write, at least 1"));
         }
         LedgerProof proof =
                 calls.ask(ledger -> version == null ? ledger.prove(key) : ledger.prove(key, Long.parseLong(version)));

@@ -24,18 +24,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes of the ledger. Every path below {@code /v1/ledger/} is a key, so the others stand beside it. The handlers are
- * lambdas, because a method reference would load the ledger's classes at an agent without it.
+ * The ledger's routes. Every path below {@code /v1/ledger/} is a key, so other resources use {@code /v1/ledger-*}.
+ * Handlers must be lambdas: a method reference would load the ledger's classes even if it is disabled.
  *
- * @param host null at an agent without the ledger
+ * @param host null if this agent does not run the ledger
  */
 public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feature {
     static final Parameter DEADLINE =
-            Parameter.query("deadline", "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`.");
-    static final Parameter PREFIX = Parameter.query("prefix", "Only keys of the ledger that begin with this text.");
+            Parameter.query("deadline", "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`.");
+    static final Parameter PREFIX = Parameter.query("prefix", "Only ledger keys with this prefix.");
     static final Parameter SNAPSHOT = Parameter.query(
             "snapshot",
-            "`new` reads all pages at one moment. For the next pages, give this agent the `snapshot` of the first within"
+            "`new` reads all pages from one snapshot. For later pages, send the returned `snapshot` to the same agent within"
                     + " a minute.");
     static final Parameter VERSION =
             Parameter.query("version", "The version of a write to prove, even if the key has changed since.");
@@ -46,15 +46,15 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
             Parameter.Text.ANY,
             "15s");
     static final Parameter SESSION =
-            new Parameter("session", false, "The id of the session. It must be given.", Parameter.Text.REQUIRED, null);
+            new Parameter("session", false, "The id of the session. Required.", Parameter.Text.REQUIRED, null);
     static final Parameter LOCK_DELAY = Parameter.flag(
-            "lockDelay", "Whether the session keeps its locks until it expires when it is ended without `force`.");
+            "lockDelay", "Whether a session that is deleted without `force` keeps its locks until it expires.");
     static final Parameter FORCE =
-            Parameter.flag("force", "Whether to release the locks at once, even if the session has a lock delay.");
+            Parameter.flag("force", "Whether to release the locks immediately, even if the session has a lock delay.");
     static final Parameter PERMITS = new Parameter(
             "permits",
             false,
-            "How many sessions may hold the lock. All of them must say the same.",
+            "How many sessions may hold the lock. All must specify the same number.",
             new Parameter.Range(1, 256),
             "1");
 
@@ -69,7 +69,7 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
 
     @Override
     public List<Route> routes() {
-        return Stream.of(ofOneKey(), ofManyKeys(), new BackupRoutes(node, host).all(), ofSessions(), ofLocks())
+        return Stream.of(keyRoutes(), collectionRoutes(), new BackupRoutes(node, host).all(), sessionRoutes(), lockRoutes())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -88,10 +88,10 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
         }
     }
 
-    private List<Route> ofOneKey() {
+    private List<Route> keyRoutes() {
         return List.of(
                 Route.get("/v1/ledger/{key}", request -> keys(request).get())
-                        .does("Reads a key of the ledger, or its value alone for `Accept: application/octet-stream`.")
+                        .does("Reads a ledger key, or only its value with `Accept: application/octet-stream`.")
                         .takes(DEADLINE)
                         .tells(LedgerKeyDocument.class)
                         .tells(200, "application/octet-stream", null)
@@ -99,36 +99,36 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
                         .refuses(ProblemKind.NOT_FOUND),
                 Route.put("/v1/ledger/{key}", request -> keys(request).put())
                         .does(
-                                "Writes the body to a key of the ledger. A condition is one version to match, or `If-None-Match: *`.")
+                                "Writes the body to a ledger key. The condition is `If-Match` with one version, or `If-None-Match: *`.")
                         .takes(DEADLINE, Parameter.IF_MATCH, Parameter.IF_NONE_MATCH)
                         .readsBytes()
                         .tells(LedgerKeyDocument.class)
                         .refuses(WRITING)
                         .refuses(ProblemKind.PRECONDITION),
                 Route.delete("/v1/ledger/{key}", request -> keys(request).delete())
-                        .does("Deletes a key of the ledger, and tells the version that it had.")
+                        .does("Deletes a ledger key, and returns the version that it had.")
                         .takes(DEADLINE, Parameter.IF_MATCH)
                         .tells(LedgerKeyDocument.class)
                         .refuses(WRITING)
                         .refuses(ProblemKind.PRECONDITION),
                 Route.get("/v1/ledger-proofs/{key}", request -> keys(request).prove())
-                        .does("Proves what is under a key of the ledger, or that nothing is.")
+                        .does("Returns a proof of a ledger key's value or absence.")
                         .takes(VERSION, DEADLINE)
                         .tells(LedgerProofDocument.class)
                         .refuses(READING)
                         .refuses(ProblemKind.NOT_RUNNING, ProblemKind.COMPACTED));
     }
 
-    private List<Route> ofManyKeys() {
+    private List<Route> collectionRoutes() {
         return List.of(
                 Route.get("/v1/ledger", request -> keys(request).list())
-                        .does("Lists keys of the ledger in their order, up to 1,000 a page.")
+                        .does("Lists ledger keys in sorted order, up to 1,000 a page.")
                         .takes(PREFIX, Parameter.LIMIT, Parameter.AFTER, SNAPSHOT, DEADLINE)
                         .tells(LedgerKeysDocument.class)
                         .refuses(READING)
                         .refuses(ProblemKind.COMPACTED),
                 Route.post("/v1/ledger", request -> keys(request).transact())
-                        .does("Takes all steps of a transaction at one moment, or none.")
+                        .does("Applies the steps of a transaction atomically.")
                         .takes(DEADLINE)
                         .reads(TransactionDocument.class)
                         .tells(TransactionResultDocument.class)
@@ -137,10 +137,10 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
                                 "/v1/ledger-watch",
                                 request -> keys(request)
                                         .watch(node.config().api().heartbeat().nanos()))
-                        .does("Follows keys of the ledger, as server-sent events.")
+                        .does("Streams changes to ledger keys as server-sent events.")
                         .takes(PREFIX, Parameter.SINCE, Parameter.LAST_EVENT_ID)
                         .tells(
-                                new Route.Event("ready", "The watch has begun.", null),
+                                new Route.Event("ready", "The watch has started.", null),
                                 new Route.Event(
                                         "change",
                                         "A key was written, or deleted if its version is 0.",
@@ -149,21 +149,21 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
                                         "progress", "Only other keys have changed. Resume after this event.", null),
                                 new Route.Event(
                                         "unavailable",
-                                        "A shard cannot be reached, and the watch ends: resume it at any agent.",
+                                        "A shard is unreachable, and the watch ends: resume it at any agent.",
                                         ResetDocument.class),
                                 new Route.Event(
                                         "reset",
-                                        "Changes were missed, and the watch ends: list the keys anew.",
+                                        "Changes were missed, and the watch ends: list the keys again.",
                                         ResetDocument.class))
                         .refuses(READING)
                         .refuses(ProblemKind.WATCHERS, ProblemKind.COMPACTED),
                 Route.get("/v1/ledger-status", request -> keys(request).status())
-                        .does("Shows the shards of the ledger, after asking their replicas.")
+                        .does("Shows the shards of the ledger, after querying their replicas.")
                         .tells(LedgerStatusDocument.class)
                         .refuses(ProblemKind.NO_LEDGER));
     }
 
-    private List<Route> ofSessions() {
+    private List<Route> sessionRoutes() {
         return List.of(
                 Route.get("/v1/sessions", request -> locks(request).sessions())
                         .does("Lists the open sessions.")
@@ -190,7 +190,7 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
                         .refuses(WRITING));
     }
 
-    private List<Route> ofLocks() {
+    private List<Route> lockRoutes() {
         return List.of(
                 Route.get("/v1/locks/{lock}", request -> locks(request).holders())
                         .does("Shows the holders of a lock, semaphore or leader key.")
@@ -198,7 +198,7 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
                         .tells(LockDocument.class)
                         .refuses(READING),
                 Route.put("/v1/locks/{lock}", request -> locks(request).acquire())
-                        .does("Takes a lock for a session. The body is a text that others read of the holder.")
+                        .does("Acquires a lock for a session. The body is a text that others can read while it is held.")
                         .takes(SESSION, PERMITS, Parameter.WAIT, DEADLINE)
                         .readsBytes()
                         .tells(PermitDocument.class)
@@ -224,7 +224,7 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
 
     LedgerCalls calls(ApiRequest request) throws ApiException {
         if (host == null) {
-            throw new ApiException(Problem.of(ProblemKind.NO_LEDGER, "set ledger.bind, or ask an agent that has it"));
+            throw new ApiException(Problem.of(ProblemKind.NO_LEDGER, "set ledger.bind, or use an agent that has it"));
         }
         return LedgerCalls.of(host, request);
     }

@@ -19,13 +19,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the steps that a request asks the ledger to take. */
+/** Parses the transaction steps of a request. */
 final class LedgerSteps {
     private static final Pattern VERSION = Pattern.compile("\"(\\d{1,18})\"");
 
     private LedgerSteps() {}
 
-    /** Returns a step behind the conditions of the request's headers. */
+    /** Returns the step, preceded by the condition in the request's headers, if any. */
     static List<LedgerStep> guarded(ApiRequest request, LedgerStep step) throws ApiException {
         String match = request.header(HttpHeaderNames.IF_MATCH);
         String noneMatch = request.header(HttpHeaderNames.IF_NONE_MATCH);
@@ -38,12 +38,12 @@ final class LedgerSteps {
         Matcher version = VERSION.matcher(String.valueOf(match));
         if (noneMatch != null || !version.matches()) {
             throw new ApiException(
-                    Problem.badRequest("the ledger takes If-Match with one version in quotes, or If-None-Match: *"));
+                    Problem.badRequest("the ledger accepts If-Match with one version in quotes, or If-None-Match: *"));
         }
         return List.of(new LedgerStep.ExpectVersion(step.key(), Long.parseLong(version.group(1))), step);
     }
 
-    /** Reads the body of a transaction. */
+    /** Parses the body of a transaction. */
     static List<LedgerStep> read(byte[] body) throws ApiException {
         List<LedgerStep> steps = new ArrayList<>();
         for (StepDocument step : documents(body)) {
@@ -58,22 +58,22 @@ final class LedgerSteps {
 
     private static List<StepDocument> documents(byte[] body) throws ApiException {
         try {
-            return given(Json.readStrictly(body, TransactionDocument.class).steps(), "steps");
+            return required(Json.readStrictly(body, TransactionDocument.class).steps(), "steps");
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest("the body is no transaction: " + e.getMessage()));
+            throw new ApiException(Problem.badRequest("the body is not a transaction: " + e.getMessage()));
         }
     }
 
     private static LedgerStep step(StepDocument step) {
-        String key = given(given(step, "an object").key(), "key");
-        return switch (given(step.op(), "op")) {
-            case "get" -> only(0, step, new LedgerStep.Get(key));
-            case "delete" -> only(0, step, new LedgerStep.Delete(key));
-            case "put" -> only(1, step, new LedgerStep.Put(key, value(step, "value")));
-            case "add" -> only(1, step, new LedgerStep.Add(key, given(step.amount(), "amount")));
-            case "expect" -> only(1, step, expectation(step));
+        String key = required(required(step, "an object").key(), "key");
+        return switch (required(step.op(), "op")) {
+            case "get" -> rejectExtraFields(0, step, new LedgerStep.Get(key));
+            case "delete" -> rejectExtraFields(0, step, new LedgerStep.Delete(key));
+            case "put" -> rejectExtraFields(1, step, new LedgerStep.Put(key, value(step, "value")));
+            case "add" -> rejectExtraFields(1, step, new LedgerStep.Add(key, required(step.amount(), "amount")));
+            case "expect" -> rejectExtraFields(1, step, expectation(step));
             case "call" ->
-                only(2, step, new LedgerStep.Call(given(step.machine(), "machine"), key, value(step, "value")));
+                rejectExtraFields(2, step, new LedgerStep.Call(required(step.machine(), "machine"), key, value(step, "value")));
             default -> throw new IllegalArgumentException("op must be get, put, delete, add, expect or call");
         };
     }
@@ -87,15 +87,15 @@ final class LedgerSteps {
                 : new LedgerStep.ExpectValue(step.key(), value(step, "version, value or token"));
     }
 
-    /** Refuses a field that has no effect. The writer of a put with a version would take it for a condition. */
-    private static LedgerStep only(int used, StepDocument step, LedgerStep read) {
+    /** Rejects unused fields. A client that sends a put with a version would mistake it for a condition. */
+    private static LedgerStep rejectExtraFields(int used, StepDocument step, LedgerStep read) {
         long fields = Stream.<@Nullable Object>of(
                         step.value(), step.valueBase64(), step.version(), step.token(), step.amount(), step.machine())
                 .filter(Objects::nonNull)
                 .count();
         if (fields > used) {
             throw new IllegalArgumentException(
-                    "it has more fields than " + step.op() + " takes; each condition is a step of its own");
+                    "it has more fields than " + step.op() + " accepts; each condition is a step of its own");
         }
         return read;
     }
@@ -104,7 +104,7 @@ final class LedgerSteps {
         if (step.value() != null) {
             return Bytes.of(step.value().getBytes(StandardCharsets.UTF_8));
         }
-        String encoded = given(step.valueBase64(), needed);
+        String encoded = required(step.valueBase64(), needed);
         try {
             return Bytes.of(Base64.getDecoder().decode(encoded));
         } catch (IllegalArgumentException e) {
@@ -112,7 +112,7 @@ final class LedgerSteps {
         }
     }
 
-    private static <T> T given(@Nullable T field, String name) {
+    private static <T> T required(@Nullable T field, String name) {
         if (field == null) {
             throw new IllegalArgumentException("it needs " + name);
         }

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends changes of the ledger to one client. It asks for more only while the connection takes more, so a slow client costs no
- * memory. Belongs to the connection's loop.
+ * Streams ledger changes to one client. It fetches more only while the connection is writable, so a slow client costs
+ * no memory. Runs on the connection's event loop.
  */
 final class LedgerStream implements ChangeStream {
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LedgerWatch watch;
     private final EventStream stream;
-    private boolean asking;
+    private boolean fetching;
     private String sentCursor = "";
     private long sentNanos;
 
@@ -30,8 +30,8 @@ final class LedgerStream implements ChangeStream {
         this.stream = stream;
     }
 
-    void begin(long heartbeatNanos) {
-        say("ready", watch.cursor(), "{}");
+    void start(long heartbeatNanos) {
+        sendEvent("ready", watch.cursor(), "{}");
         stream.flush();
         stream.begin(heartbeatNanos, watch::close);
         drain();
@@ -39,45 +39,47 @@ final class LedgerStream implements ChangeStream {
 
     @Override
     public void drain() {
-        if (asking || !stream.takes()) {
+        if (fetching || !stream.takes()) {
             return;
         }
-        asking = true;
+        fetching = true;
         var _ = watch.next()
                 .whenCompleteAsync(
                         (changes, failure) -> {
                             if (failure == null) {
                                 send(changes);
                             } else {
-                                end(LedgerException.of(failure));
+                                fail(LedgerException.of(failure));
                             }
                         },
                         stream.channel().eventLoop());
     }
 
     private void send(List<LedgerWatch.Changed> changes) {
-        changes.forEach(change -> say("change", change.cursor(), Json.text(LedgerKeyDocument.of(change.value()))));
-        // Without this, the client's last id would expire while other keys change.
+        changes.forEach(change -> sendEvent("change", change.cursor(), Json.text(LedgerKeyDocument.of(change.value()))));
+        // Otherwise the client's last event id would expire while other keys change.
         if (!watch.cursor().equals(sentCursor) && System.nanoTime() - sentNanos >= PROGRESS_NANOS) {
-            say("progress", watch.cursor(), "{}");
+            sendEvent("progress", watch.cursor(), "{}");
         }
         stream.flush();
-        asking = false;
+        fetching = false;
         drain();
     }
 
-    private void say(String event, String cursor, String data) {
+    private void sendEvent(String event, String cursor, String data) {
         stream.say(event, cursor, data);
         sentCursor = cursor;
         sentNanos = System.nanoTime();
     }
 
-    /** Ends the stream, so that a client that ignores the last event does not take old values for current ones. */
-    private void end(LedgerException failure) {
+    /**
+     * Closes the stream after the last event, so that a client that ignores it cannot mistake stale values for current
+     * ones.
+     */
+    private void fail(LedgerException failure) {
         boolean missed = failure.reason() == LedgerException.Reason.COMPACTED
                 || failure.reason() == LedgerException.Reason.INVALID;
-        say(
-                missed ? "reset" : "unavailable",
+        sendEvent(missed ? "reset" : "unavailable",
                 missed ? "" : watch.cursor(),
                 Json.text(new ResetDocument(failure.getMessage())));
         var _ = stream.channel()

@@ -8,7 +8,7 @@ import io.murmur.telemetry.LedgerSignals;
 import io.murmur.telemetry.metric.LedgerGauges;
 import java.util.stream.Collectors;
 
-/** Turns the ledger's events and status into signals. */
+/** Converts the ledger's events and status to metrics and spans. */
 final class LedgerTelemetry {
     private LedgerTelemetry() {}
 
@@ -21,7 +21,7 @@ final class LedgerTelemetry {
             case LedgerEvent.LeaderChanged it -> signals.leaderChanged(it.shard());
             case LedgerEvent.Moved it -> signals.moved(it.shard());
             case LedgerEvent.Repaired it -> signals.repaired(it.shard());
-            default -> {} // the gauges show what the others change
+            default -> {} // The gauges reflect the other events.
         }
     }
 

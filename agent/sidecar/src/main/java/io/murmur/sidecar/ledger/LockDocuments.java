@@ -6,7 +6,7 @@ import io.murmur.sidecar.http.Documents;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** What the API answers about sessions and locks. */
+/** The response bodies for sessions and locks. */
 public final class LockDocuments {
     private LockDocuments() {}
 
@@ -25,9 +25,9 @@ public final class LockDocuments {
     }
 
     /**
-     * The sessions of the ledger.
+     * The ledger's sessions.
      *
-     * @param sessions all open ones
+     * @param sessions all open sessions
      */
     public record SessionsDocument(List<SessionDocument> sessions) {}
 
@@ -36,7 +36,7 @@ public final class LockDocuments {
      *
      * @param lock its name
      * @param permits how many sessions may hold it; 0 if it is not in use
-     * @param holders the sessions that do
+     * @param holders the sessions that hold it
      * @param waiting how many sessions wait for it
      */
     public record LockDocument(String lock, int permits, List<PermitDocument> holders, int waiting) {}
@@ -47,7 +47,7 @@ public final class LockDocuments {
      * @param session its id
      * @param owner the name of the agent that opened the session
      * @param token the fencing token, which is higher than that of every earlier holder
-     * @param value what the holder says of itself, such as its address
+     * @param value the text that the holder supplied, such as its address
      */
     public record PermitDocument(String session, String owner, long token, String value) {
         static PermitDocument of(LedgerLock.Holder holder) {

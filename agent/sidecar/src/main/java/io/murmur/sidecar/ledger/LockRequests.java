@@ -21,7 +21,7 @@ import java.util.HexFormat;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Answers one request about sessions or locks. */
+/** Handles one request for a session or a lock. */
 record LockRequests(LedgerCalls calls, ApiRequest request) {
     private static final Duration WAIT_MAX = Duration.ofHours(1);
 
@@ -70,7 +70,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         int permits = request.number(LedgerRoutes.PERMITS);
         Duration wait = LedgerCalls.time(request, Parameter.WAIT, Duration.ZERO, WAIT_MAX);
         if (Documents.text(request.body()) == null) {
-            throw new ApiException(Problem.badRequest("the value of a lock is UTF-8"));
+            throw new ApiException(Problem.badRequest("the value of a lock must be UTF-8"));
         }
         LedgerLock lock = calls.await(ledger -> ledger.acquire(name, session, permits, Bytes.of(request.body()), wait));
         for (LedgerLock.Holder holder : lock.holders()) {
@@ -80,7 +80,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         }
         String owners =
                 lock.holders().stream().map(LedgerLock.Holder::owner).distinct().collect(Collectors.joining(", "));
-        throw new ApiException(Problem.of(ProblemKind.HELD, name + " is taken at " + owners));
+        throw new ApiException(Problem.of(ProblemKind.HELD, name + " is held at " + owners));
     }
 
     ApiResponse release() throws ApiException {
@@ -92,7 +92,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
 
     private static long session(@Nullable String id) throws ApiException {
         if (id == null || !id.matches("\\p{XDigit}{16}")) {
-            throw new ApiException(Problem.badRequest("session must be an id that POST /v1/sessions has given"));
+            throw new ApiException(Problem.badRequest("session must be an id returned by POST /v1/sessions"));
         }
         return HexFormat.fromHexDigitsToLong(id);
     }

@@ -12,21 +12,21 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
 
-/** Finds the state machines that an agent runs. */
+/** Loads the state machines that an agent runs. */
 public final class MachineJars {
     private MachineJars() {}
 
     /**
-     * Returns the exchange, and the machines that some jars provide. The jars stay open until the process ends.
+     * Returns the built-in exchange and the machines that the jars provide. The jars stay open until the process exits.
      *
-     * @throws IllegalArgumentException if a jar provides none, or two machines have one name
+     * @throws IllegalArgumentException if a jar provides none, or two machines have the same name
      */
     public static List<LedgerMachine> load(List<String> jars) {
         List<LedgerMachine> machines = new ArrayList<>(List.of(new ExchangeMachine()));
         jars.forEach(jar -> machines.addAll(provided(jar)));
         List<String> names = machines.stream().map(LedgerMachine::name).toList();
         if (Set.copyOf(names).size() < names.size()) {
-            throw new IllegalArgumentException("ledger.machines: two state machines have one name: " + names);
+            throw new IllegalArgumentException("ledger.machines: two state machines have the same name: " + names);
         }
         return machines;
     }
@@ -39,7 +39,7 @@ public final class MachineJars {
                     .map(ServiceLoader.Provider::get)
                     .toList();
             if (found.isEmpty()) {
-                throw new IllegalArgumentException("ledger.machines: " + jar + " is no jar with META-INF/services/"
+                throw new IllegalArgumentException("ledger.machines: " + jar + " is not a jar with META-INF/services/"
                         + LedgerMachine.class.getName());
             }
             return found;

@@ -1,6 +1,8 @@
 /**
- * The ledger inside an agent: how its members find each other by gossip, and how its roots, troubles and signals get out.
- * An agent without {@code ledger.bind} loads nothing of this package.
+ * The ledger's HTTP API, and its link to gossip, health and telemetry. Start with
+ * {@link io.murmur.sidecar.ledger.LedgerHost} for the lifecycle, and {@link io.murmur.sidecar.ledger.LedgerRoutes} for
+ * the API. An agent without {@code ledger.bind} loads the routes and documents, but nothing of the ledger module or
+ * Ratis.
  */
 @NullMarked
 package io.murmur.sidecar.ledger;

@@ -3,39 +3,39 @@ package io.murmur.sidecar.voting;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The documents of the API about decisions. Their comments are descriptions as well, as in {@code Documents}. */
+/** The request and response bodies for voting. Their comments become the descriptions in the OpenAPI document. */
 public final class DecisionDocuments {
     private DecisionDocuments() {}
 
     /**
      * A question to ask.
      *
-     * @param text for people
-     * @param choices what voters choose from, 2 to 15; absent for {@code accept}, {@code reject} and {@code abstain}
-     * @param until when the answers are counted at the latest: a time from now such as {@code 10m}, or a moment such as {@code
-     *     2027-01-31T12:00:00Z}. A question ends after 366 days at the latest
+     * @param text the human-readable question
+     * @param choices 2 to 15 choices; absent for {@code accept}, {@code reject} and {@code abstain}
+     * @param until the deadline for answers: a duration such as {@code 10m}, or an instant such as
+     *     {@code 2027-01-31T12:00:00Z}. It is capped at 366 days
      */
     public record AskDocument(String text, @Nullable List<String> choices, String until) {}
 
     /**
      * An answer to a question.
      *
-     * @param choice its name, or its number from 1 on
+     * @param choice its name, or its number from 1
      */
     public record AnswerDocument(String choice) {}
 
     /**
      * A question, and its result if it has one.
      *
-     * @param id 64 hexadecimal digits: the hash of the question, so that nobody can change it
+     * @param id the hash of the question in 64 hexadecimal digits, which makes it immutable
      * @param status {@code open}, {@code decided}, {@code no-quorum} or {@code cancelled}
-     * @param text for people; absent if the question's entry is gone
-     * @param choices what voters choose from, in the order of their numbers
-     * @param choice what was decided; present only if the status is {@code decided}
-     * @param answer of this agent; absent if it has not answered
-     * @param endMillis when the answers are counted at the latest, in milliseconds since the Unix epoch
-     * @param author the id of the agent that asks
-     * @param height the number of the block that holds the result; absent while the question is open
+     * @param text the human-readable question; absent if its entry is gone
+     * @param choices the choices, in the order of their numbers
+     * @param choice the winning choice; present only if the status is {@code decided}
+     * @param answer this agent's answer; absent if it has not answered
+     * @param endMillis the deadline for answers, in milliseconds since the Unix epoch
+     * @param author the id of the agent that asked
+     * @param height the number of the block that contains the result; absent while the question is open
      */
     public record QuestionDocument(
             String id,
@@ -52,38 +52,38 @@ public final class DecisionDocuments {
      * One choice of a question.
      *
      * @param name such as {@code accept}
-     * @param weight of the voters that chose it, as far as this agent knows or as the result counts them
+     * @param weight the weight of the voters that chose it, as this agent has seen it or as the result counts it
      */
     public record ChoiceDocument(String name, long weight) {}
 
     /**
-     * The questions that this agent knows, and the voters.
+     * The questions that this agent knows, and the voter set.
      *
-     * @param epoch absent as long as nobody has named the first voters
-     * @param questions the open ones, then the last ones with a result
+     * @param epoch absent until the first voters are published
+     * @param questions the open questions, then the most recent results
      */
     public record QuestionsDocument(@Nullable EpochDocument epoch, List<QuestionDocument> questions) {}
 
     /**
-     * The voters of a time.
+     * A voter set.
      *
-     * @param number how often the authority named other voters before these
-     * @param changes how often the weights of these voters have changed
+     * @param number how many times the authority has replaced the voters
+     * @param changes how many times the weights of these voters have changed
      * @param voters how many have a vote
-     * @param weight of all voters together
-     * @param quorum the least weight that decides
-     * @param failures how many voters may fail, whichever they are, while the others still decide
+     * @param weight the total weight of all voters
+     * @param quorum the minimum weight that decides
+     * @param failures how many arbitrary voters may fail without stopping decisions
      * @param isVoter whether this agent has a vote
      */
     public record EpochDocument(
             int number, int changes, int voters, long weight, long quorum, int failures, boolean isVoter) {}
 
     /**
-     * The voters, and what became of their votes.
+     * The voters, and the history of their standing.
      *
-     * @param epoch absent as long as nobody has named the first voters
-     * @param voters all that the authority named, also those without a vote
-     * @param history what voters lost and got back, the latest first
+     * @param epoch absent until the first voters are published
+     * @param voters all that the authority appointed, including those that have lost their vote
+     * @param history penalties, revocations and reinstatements, newest first
      * @param hasQuorum whether the reachable voters hold a quorum; absent if this agent cannot know
      */
     public record VotersDocument(
@@ -95,16 +95,16 @@ public final class DecisionDocuments {
     /**
      * One voter.
      *
-     * @param id of the agent
-     * @param name of the agent; absent if this agent does not know it
-     * @param weight how much its vote counts; 0 if it has none
-     * @param stake what the authority gave it, less what it lost
-     * @param honesty in percent: none after a proven lie, all after 30 days without one
-     * @param presence how often the other voters heard it, in percent
-     * @param backMillis when it gets its vote back, in milliseconds since the Unix epoch; absent if it has it, or if only the
-     *     authority can give it back
-     * @param revoked whether the authority took its vote
-     * @param reachable whether it is a live member; absent if this agent cannot know, as for a voter of another group
+     * @param id the agent's id
+     * @param name the agent's name; absent if this agent does not know it
+     * @param weight the weight of its vote; 0 if it has none
+     * @param stake the stake from its passport, less penalties
+     * @param honesty in percent: 0 after signing conflicting messages, and 100 after 30 days without
+     * @param presence how often the other voters heard from it, in percent
+     * @param backMillis when it regains its vote, in milliseconds since the Unix epoch; absent if it has its vote, or
+     *     if only the authority can restore it
+     * @param revoked whether the authority has revoked its passport
+     * @param reachable whether it is a live member; absent if this agent cannot know, as for a voter in another group
      */
     public record VoterDocument(
             String id,
@@ -120,41 +120,41 @@ public final class DecisionDocuments {
     /**
      * One change of a voter's standing.
      *
-     * @param id of the agent
-     * @param name of the agent; absent if this agent does not know it
+     * @param id the agent's id
+     * @param name the agent's name; absent if this agent does not know it
      * @param millis when the voters agreed on it, in milliseconds since the Unix epoch
      * @param change {@code lied}, {@code revoked} or {@code back}
-     * @param stakeBefore its stake until then
-     * @param stake its stake from then on
+     * @param stakeBefore its stake before the change
+     * @param stake its stake after the change
      */
     public record VoterChangeDocument(
             String id, @Nullable String name, long millis, String change, double stakeBefore, double stake) {}
 
     /**
-     * What proves the present voters to their authority.
+     * The proof of the current voter set, for the authority.
      *
      * @param voters the text of the file that {@code murmur ca checkpoint} reads
      */
     public record TrailDocument(String voters) {}
 
     /**
-     * What proves that a voter lied.
+     * The proof that a voter signed conflicting messages.
      *
      * @param evidence the text of the file that {@code murmur verify} reads
      */
     public record EvidenceDocument(String evidence) {}
 
     /**
-     * A revocation that the swarm knows now.
+     * A published revocation.
      *
-     * @param agent the id of the agent whose passport holds no longer
-     * @param untilMillis until when agents remember it, in milliseconds since the Unix epoch
-     * @param renewed whether the agent has a later passport, which still counts
+     * @param agent the id of the agent whose passport is revoked
+     * @param untilMillis until when agents retain it, in milliseconds since the Unix epoch
+     * @param renewed whether the agent has a later passport, which is still valid
      */
     public record RevocationDocument(String agent, long untilMillis, boolean renewed) {}
 
     /**
-     * All that a stranger needs to check a result.
+     * Everything that a third party needs to verify a result.
      *
      * @param certificate the text of the file that {@code murmur verify} reads
      */

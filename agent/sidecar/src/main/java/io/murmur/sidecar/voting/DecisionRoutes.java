@@ -37,8 +37,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the API does about decisions. */
-public record DecisionRoutes(QuestionRequests polls, Voters voters, Revocations revocations) implements Feature {
+/** The routes for questions, voters and revocations. */
+public record DecisionRoutes(QuestionRequests questions, Voters voters, Revocations revocations) implements Feature {
     public static DecisionRoutes of(Node node, Entries entries) {
         return new DecisionRoutes(
                 new QuestionRequests(node, entries), new Voters(node, entries), new Revocations(node, entries));
@@ -46,18 +46,18 @@ public record DecisionRoutes(QuestionRequests polls, Voters voters, Revocations 
 
     @Override
     public List<Route> routes() {
-        return Stream.of(ofQuestions(), ofVoters()).flatMap(List::stream).toList();
+        return Stream.of(questionRoutes(), voterRoutes()).flatMap(List::stream).toList();
     }
 
-    private List<Route> ofQuestions() {
+    private List<Route> questionRoutes() {
         return List.of(
-                Route.get("/v1/questions", request -> ApiResponse.json(200, polls.list()))
-                        .does("Lists the open questions, the last results, and the voters.")
+                Route.get("/v1/questions", request -> ApiResponse.json(200, questions.list()))
+                        .does("Lists the open questions, recent results, and the voters.")
                         .tells(QuestionsDocument.class)
                         .refuses(NO_AUTHORITY),
                 Route.post(
                                 "/v1/questions",
-                                request -> ApiResponse.json(201, polls.ask(request.body(), request.creation())))
+                                request -> ApiResponse.json(201, questions.ask(request.body(), request.creation())))
                         .does("Asks the voters a question.")
                         .reads(AskDocument.class)
                         .tells(201, "application/json", QuestionDocument.class)
@@ -66,64 +66,63 @@ public record DecisionRoutes(QuestionRequests polls, Voters voters, Revocations 
                 Route.get(
                                 "/v1/questions/{question}",
                                 request -> ApiResponse.json(
-                                        200, polls.read(id(request), String.valueOf(request.text(WAIT)))))
+                                        200, questions.read(id(request), String.valueOf(request.text(WAIT)))))
                         .does("Shows a question, and its result if it has one.")
                         .takes(WAIT)
                         .tells(QuestionDocument.class)
                         .refuses(NO_AUTHORITY, NOT_FOUND, NOT_RUNNING),
                 Route.delete(
                                 "/v1/questions/{question}",
-                                request -> ApiResponse.json(200, polls.cancel(id(request), request.creation())))
-                        .does("Takes back a question that this agent asked. The voters agree on that too.")
+                                request -> ApiResponse.json(200, questions.cancel(id(request), request.creation())))
+                        .does("Cancels a question that this agent asked. The voters must agree on the cancellation.")
                         .tells(QuestionDocument.class)
                         .writesEntries()
                         .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, KEY_OWNER, CLOSED),
                 Route.put(
                                 "/v1/questions/{question}/answer",
-                                request -> ApiResponse.json(200, polls.answer(id(request), request.body())))
-                        .does("Answers a question in the name of this agent, once and for all.")
+                                request -> ApiResponse.json(200, questions.answer(id(request), request.body())))
+                        .does("Answers a question on behalf of this agent. The answer is final.")
                         .reads(AnswerDocument.class)
                         .tells(QuestionDocument.class)
                         .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND, NOT_A_VOTER, ANSWERED, CLOSED)
                         .refuses(NOT_SAVED, IDENTITY, NOT_RUNNING),
                 Route.get(
                                 "/v1/decisions/{question}/certificate",
-                                request -> ApiResponse.json(200, polls.certificate(id(request))))
-                        .does("Proves the result of a question to a stranger.")
+                                request -> ApiResponse.json(200, questions.certificate(id(request))))
+                        .does("Returns the certificate with which a third party can verify a result.")
                         .tells(CertificateDocument.class)
                         .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND));
     }
 
-    private List<Route> ofVoters() {
+    private List<Route> voterRoutes() {
         return List.of(
                 Route.get("/v1/voters", request -> ApiResponse.json(200, voters.list()))
-                        .does("Lists the voters, and what became of their votes.")
+                        .does("Lists the voters, and the history of their standing.")
                         .tells(VotersDocument.class)
                         .refuses(NO_AUTHORITY),
                 Route.get("/v1/voters/{voter}/evidence", request -> ApiResponse.json(200, voters.evidence(id(request))))
-                        .does("Proves that a voter lied. The voter is named by its name or id.")
+                        .does("Returns the proof that a voter, given by name or id, signed conflicting messages.")
                         .tells(EvidenceDocument.class)
                         .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
                 Route.get("/v1/epoch", request -> ApiResponse.json(200, voters.trail()))
-                        .does("Proves the present voters to their authority.")
+                        .does("Returns the proof of the current voter set, for the authority.")
                         .tells(TrailDocument.class)
                         .refuses(NO_AUTHORITY, NO_VOTERS, NOT_FOUND),
                 Route.post(
                                 "/v1/epoch",
                                 request -> ApiResponse.json(200, voters.found(request.body(), request.creation())))
                         .needs(AccessRole.ADMIN)
-                        .does("Tells the swarm its voters. The body is the file that `murmur ca found` makes.")
+                        .does("Publishes a voter set. The body is the file that `murmur ca found` writes.")
                         .readsBytes()
                         .tells(EpochDocument.class)
                         .writesEntries()
                         .refuses(NO_AUTHORITY, FORGED, FOUNDED),
                 Route.post(
                                 "/v1/revocations",
-                                request -> ApiResponse.json(200, revocations.tell(request.body(), request.creation())))
+                                request -> ApiResponse.json(200, revocations.publish(request.body(), request.creation())))
                         .needs(AccessRole.ADMIN)
                         .does(
-                                "Tells the swarm that a passport holds no longer. The body is a file that `murmur ca revoke`"
-                                        + " makes.")
+                                "Publishes a revocation. The body is a file that `murmur ca revoke` writes.")
                         .readsBytes()
                         .tells(RevocationDocument.class)
                         .writesEntries()

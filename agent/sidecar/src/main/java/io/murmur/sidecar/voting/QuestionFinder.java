@@ -23,11 +23,11 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Finds questions and results in what an agent knows of decisions, and describes them. */
+/** Looks up questions and results in a {@link DecisionView}, and converts them to documents. */
 final class QuestionFinder {
     private QuestionFinder() {}
 
-    /** A question that an agent knows. */
+    /** A question that this agent knows. */
     sealed interface Finding {
         Hash id();
     }
@@ -48,7 +48,7 @@ final class QuestionFinder {
         }
     }
 
-    /** Returns all questions: the open ones, then those with a result, the latest first. */
+    /** Returns the open questions, followed by the closed ones, newest first. */
     static List<Finding> all(DecisionView view) {
         List<Finding> closed = new ArrayList<>();
         for (Certificate certificate : view.certificates().values()) {
@@ -61,15 +61,15 @@ final class QuestionFinder {
         return all;
     }
 
-    /** Returns the question whose id begins so; null if there is none. */
-    static @Nullable Finding find(DecisionView view, String beginning) throws ApiException {
-        String wanted = beginning.toLowerCase(Locale.ROOT);
+    /** Returns the question whose id has this prefix, or null. Rejects an ambiguous prefix. */
+    static @Nullable Finding find(DecisionView view, String prefix) throws ApiException {
+        String wanted = prefix.toLowerCase(Locale.ROOT);
         List<Finding> found = all(view).stream()
                 .filter(finding -> finding.id().hex().startsWith(wanted))
                 .toList();
         if (found.size() > 1 || wanted.isEmpty()) {
             throw new ApiException(Problem.badRequest(
-                    found.size() + " questions have an id that begins with \"" + beginning + "\": write more of it"));
+                    found.size() + " questions have an id that starts with \"" + prefix + "\": use a longer prefix"));
         }
         return found.isEmpty() ? null : found.getFirst();
     }
@@ -106,10 +106,10 @@ final class QuestionFinder {
         AskedQuestion asked = view.closed().get(result.question());
         Question question = asked == null ? null : asked.question();
         List<String> names = question == null ? List.of() : question.choices();
-        VoterSet voters = founding(view, certificate).epoch().voterSet();
-        SignedEpoch now = view.founding();
-        boolean isOfTheseVoters = now != null
-                && now.epoch().naming() == founding(view, certificate).epoch().naming();
+        VoterSet voters = epochOf(view, certificate).epoch().voterSet();
+        SignedEpoch current = view.founding();
+        boolean sameVoters = current != null
+                && current.epoch().naming() == epochOf(view, certificate).epoch().naming();
         List<Long> weights = new ArrayList<>();
         for (int choice = 1; choice <= names.size(); choice++) {
             weights.add(result.weight(choice, voters));
@@ -120,20 +120,20 @@ final class QuestionFinder {
                 question == null ? null : question.text(),
                 choices(names, weights),
                 name(names, result.choice()),
-                view.self() < 0 || !isOfTheseVoters ? null : name(names, result.answer(view.self())),
+                view.self() < 0 || !sameVoters ? null : name(names, result.answer(view.self())),
                 question == null ? null : question.endMillis(),
                 asked == null ? null : Documents.hex(asked.author()),
                 certificate.block().height());
     }
 
-    /** The voters that signed a certificate. */
-    static SignedEpoch founding(DecisionView view, Certificate certificate) {
+    /** Returns the epoch whose voters signed a certificate. */
+    private static SignedEpoch epochOf(DecisionView view, Certificate certificate) {
         return Objects.requireNonNull(
                         view.epochs().get(certificate.block().epoch()), "without voters there is no result")
                 .founding();
     }
 
-    /** The name of a choice, or its number if the names are gone; null for no choice. */
+    /** Returns the name of a choice, its number if the names are unknown, or null for no choice. */
     private static @Nullable String name(List<String> names, int choice) {
         return choice == 0 ? null : choice <= names.size() ? names.get(choice - 1) : String.valueOf(choice);
     }
@@ -151,7 +151,7 @@ final class QuestionFinder {
         return founding == null ? null : epoch(founding.epoch(), view.self());
     }
 
-    /** @param self the number of this agent among the voters, or -1 */
+    /** Describes a voter set. {@code self} is this agent's index in it, or -1. */
     static EpochDocument epoch(Epoch epoch, int self) {
         VoterSet voters = epoch.voterSet();
         return new EpochDocument(

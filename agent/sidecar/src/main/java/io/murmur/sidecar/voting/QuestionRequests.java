@@ -40,7 +40,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the voters of the swarm, and answers in this agent's name. */
+/** Handles the requests that ask, read, answer and cancel questions. */
 final class QuestionRequests {
     private static final ConfigDuration WAIT_MAX = ConfigDuration.parse("1h");
 
@@ -54,14 +54,13 @@ final class QuestionRequests {
         this.needs = new VotingNeeds(node);
     }
 
-    // --- questions -------------------------------------------------------------------------------------------------
 
     QuestionsDocument list() throws ApiException {
         needs.authority();
         return QuestionFinder.describe(node.decisions().view());
     }
 
-    /** Returns a question: at once, or when it has a result. */
+    /** Returns a question, after waiting up to {@code wait} for its result. */
     QuestionDocument read(String id, String wait) throws ApiException {
         needs.authority();
         long nanosMax = span("wait", wait, WAIT_MAX).nanos();
@@ -93,7 +92,7 @@ final class QuestionRequests {
         Finding found = QuestionFinder.find(view, id);
         if (found == null) {
             throw new ApiException(
-                    Problem.notFound("this agent knows no question whose id begins with \"" + id + "\""));
+                    Problem.notFound("this agent knows no question whose id starts with \"" + id + "\""));
         }
         return found;
     }
@@ -109,14 +108,14 @@ final class QuestionRequests {
         needs.voters();
         AskDocument asked = read(body, AskDocument.class);
         List<String> choices = asked.choices() == null ? Question.YES_OR_NO : asked.choices();
-        requireSound(asked.text(), choices);
+        validate(asked.text(), choices);
         Bytes question = new Question(asked.text(), choices, endMillis(asked.until())).encode();
         byte[] key = Entries.patiently(node.decide((decisions, now) ->
                 decisions.hasRoom() ? decisions.questionKey(UUID.randomUUID().toString()) : new byte[0]));
         if (key.length == 0) {
             throw new ApiException(Problem.of(
                     ProblemKind.QUESTIONS,
-                    "wait for a result or cancel a question; an agent without a vote may ask once a second"));
+                    "wait for a result or cancel a question; a non-voter may ask once a second"));
         }
         var _ = entries.put(key, question.toArray(), Scope.SWARM, Condition.NONE, creation);
         DecisionView view = node.decisions().view();
@@ -124,18 +123,18 @@ final class QuestionRequests {
                 view, find(view, Question.id(key, question, new Hasher()).hex()));
     }
 
-    @SuppressWarnings("ConstantValue") // a list in JSON may hold nulls
-    private static void requireSound(String text, List<String> choices) throws ApiException {
+    @SuppressWarnings("ConstantValue") // A JSON list may contain nulls.
+    private static void validate(String text, List<String> choices) throws ApiException {
         if (text.isBlank() || bytes(text) > Question.TEXT_BYTES_MAX) {
             throw new ApiException(Problem.badRequest("text must have 1 to " + Question.TEXT_BYTES_MAX + " bytes"));
         }
-        boolean areShort = choices.stream()
+        boolean withinLimits = choices.stream()
                 .allMatch(choice -> choice != null && !choice.isBlank() && bytes(choice) <= Question.CHOICE_BYTES_MAX);
-        if (choices.size() < 2 || choices.size() > QuestionResult.CHOICES_MAX || !areShort) {
+        if (choices.size() < 2 || choices.size() > QuestionResult.CHOICES_MAX || !withinLimits) {
             throw new ApiException(Problem.badRequest("there must be 2 to " + QuestionResult.CHOICES_MAX
                     + " choices, each with 1 to " + Question.CHOICE_BYTES_MAX + " bytes"));
         }
-        if (!isText(text) || !choices.stream().allMatch(QuestionRequests::isText)) {
+        if (!isValidUnicode(text) || !choices.stream().allMatch(QuestionRequests::isValidUnicode)) {
             throw new ApiException(Problem.badRequest(
                     "text and choices must be valid Unicode, without unpaired surrogates or U+FFFD"));
         }
@@ -144,8 +143,8 @@ final class QuestionRequests {
         }
     }
 
-    /** UTF-8 cannot encode an unpaired surrogate, and voters take U+FFFD for a damaged question. */
-    private static boolean isText(String text) {
+    /** UTF-8 cannot encode an unpaired surrogate, and voters treat a question with U+FFFD as corrupt. */
+    private static boolean isValidUnicode(String text) {
         return text.codePoints().noneMatch(each -> each == 0xFFFD || Character.getType(each) == Character.SURROGATE);
     }
 
@@ -163,13 +162,13 @@ final class QuestionRequests {
                 return Question.limitEnd(endMillis, nowMillis);
             }
         } catch (IllegalArgumentException | ArithmeticException | DateTimeParseException e) {
-            // told below
+            // Rejected below.
         }
         throw new ApiException(Problem.badRequest(
-                "until must be a time from now such as 10m, or a moment to come such as 2027-01-31T12:00:00Z"));
+                "until must be a duration such as 10m, or a future instant such as 2027-01-31T12:00:00Z"));
     }
 
-    /** Takes a question back. The voters agree on that too, so the result comes a little later. */
+    /** Withdraws a question. The voters must agree on the cancellation, so the result follows later. */
     QuestionDocument cancel(String id, Creation creation) throws ApiException {
         needs.voters();
         DecisionView view = node.decisions().view();
@@ -177,18 +176,17 @@ final class QuestionRequests {
         AskedQuestion asked = open.poll().asked();
         if (asked.author() != node.self().id()) {
             String author = Documents.hex(asked.author());
-            throw new ApiException(Problem.of(ProblemKind.KEY_OWNER, "only agent " + author + " can take it back"));
+            throw new ApiException(Problem.of(ProblemKind.KEY_OWNER, "only agent " + author + " can cancel it"));
         }
         Optional<Bytes> withdrawal = Entries.patiently(
                 node.decide((decisions, now) -> Optional.ofNullable(decisions.withdrawal(asked.id()))));
         if (withdrawal.isEmpty()) {
-            throw new ApiException(Problem.of(ProblemKind.CLOSED, "the result came before the cancellation"));
+            throw new ApiException(Problem.of(ProblemKind.CLOSED, "the result preceded the cancellation"));
         }
         var _ = entries.put(asked.key().toArray(), withdrawal.get().toArray(), Scope.SWARM, Condition.NONE, creation);
         return QuestionFinder.describe(view, open);
     }
 
-    // --- answers ---------------------------------------------------------------------------------------------------
 
     QuestionDocument answer(String id, byte[] body) throws ApiException {
         needs.voters();
@@ -209,14 +207,14 @@ final class QuestionRequests {
         return QuestionFinder.describe(view, find(view, question.hex()));
     }
 
-    /** Returns the number of a choice. A choice that is called like a number counts by its name. */
-    private static int choice(List<String> choices, String named) throws ApiException {
-        int place = choices.indexOf(named);
-        if (place >= 0) {
-            return place + 1;
+    /** Returns the number of a choice. Names take precedence over numbers. */
+    private static int choice(List<String> choices, String nameOrNumber) throws ApiException {
+        int index = choices.indexOf(nameOrNumber);
+        if (index >= 0) {
+            return index + 1;
         }
-        if (named.matches("\\d{1,2}")) {
-            int number = Integer.parseInt(named);
+        if (nameOrNumber.matches("\\d{1,2}")) {
+            int number = Integer.parseInt(nameOrNumber);
             if (number >= 1 && number <= choices.size()) {
                 return number;
             }
@@ -227,19 +225,18 @@ final class QuestionRequests {
     private static @Nullable Problem problem(VoteOutcome outcome) {
         return switch (outcome) {
             case CAST -> null;
-            case NO_SUCH_QUESTION -> Problem.of(ProblemKind.CLOSED, "the result came before this answer");
+            case NO_SUCH_QUESTION -> Problem.of(ProblemKind.CLOSED, "the result preceded this answer");
             case NO_SUCH_CHOICE -> Problem.badRequest("the question has no such choice");
-            case NOT_A_VOTER -> Problem.of(ProblemKind.NOT_A_VOTER, "ask an agent that is one");
-            case BARRED -> Problem.of(ProblemKind.NOT_A_VOTER, "it has lost its vote; `murmur voters` says until when");
-            case ANSWERED -> Problem.of(ProblemKind.ANSWERED, "it answered otherwise before, and answers once");
+            case NOT_A_VOTER -> Problem.of(ProblemKind.NOT_A_VOTER, "answer at an agent that is a voter");
+            case BARRED -> Problem.of(ProblemKind.NOT_A_VOTER, "it has lost its vote; `murmur voters` shows until when");
+            case ANSWERED -> Problem.of(ProblemKind.ANSWERED, "it has already given a different answer, which is final");
             case NOT_SAVED ->
                 Problem.of(
                         ProblemKind.NOT_SAVED,
-                        "the answer was not sent, since the agent would forget it in a crash; try again");
+                        "the answer was not sent, because the agent could not persist it; retry");
         };
     }
 
-    // --- results ---------------------------------------------------------------------------------------------------
 
     CertificateDocument certificate(String id) throws ApiException {
         needs.voters();
@@ -253,19 +250,18 @@ final class QuestionRequests {
         }
         EpochTrail trail = view.trail(closed.certificate().block().epoch());
         if (trail == null) {
-            throw new ApiException(Problem.notFound("this agent does not know yet how its voters came to vote"));
+            throw new ApiException(Problem.notFound("this agent has not yet received the history of the voter set"));
         }
         DecisionProof proof =
                 new DecisionProof(trail, asked.key(), asked.question().encode(), closed.certificate());
         return new CertificateDocument(SwarmFile.CERTIFICATE.text(proof));
     }
 
-    // --- what requests say ------------------------------------------------------------------------------------------
 
     private static <T> T read(byte[] body, Class<T> type) throws ApiException {
         try {
             T document = Json.read(body, type);
-            if (isWhole(document)) {
+            if (isComplete(document)) {
                 return document;
             }
         } catch (JsonException e) {
@@ -275,8 +271,8 @@ final class QuestionRequests {
                 + (type == AskDocument.class ? "text and until, and may have choices" : "a choice")));
     }
 
-    @SuppressWarnings("ConstantValue") // a reader of JSON leaves out what is not there
-    private static boolean isWhole(@Nullable Object document) {
+    @SuppressWarnings("ConstantValue") // The JSON reader leaves missing fields null.
+    private static boolean isComplete(@Nullable Object document) {
         return switch (document) {
             case AskDocument ask -> ask.text() != null && ask.until() != null;
             case AnswerDocument answer -> answer.choice() != null;
@@ -291,7 +287,7 @@ final class QuestionRequests {
                 return span;
             }
         } catch (IllegalArgumentException | ArithmeticException e) {
-            // told below
+            // Rejected below.
         }
         throw new ApiException(Problem.badRequest(name + " must be a time such as 500ms, up to " + most));
     }

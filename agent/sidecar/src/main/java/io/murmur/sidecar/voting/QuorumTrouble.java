@@ -14,7 +14,9 @@ import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.security.OwnerKey;
 import org.jspecify.annotations.Nullable;
 
-/** Reports that the voters cannot decide: too many are unreachable, or a result is due and no block comes. */
+/**
+ * Reports a trouble while the voters cannot decide: too many are unreachable, or a result is due and no block arrives.
+ */
 public final class QuorumTrouble {
     /** Long enough for agents that start together to find each other. */
     public static final int UNREACHABLE_SECONDS = 30;
@@ -23,7 +25,7 @@ public final class QuorumTrouble {
     public static final int OVERDUE_SECONDS = 120;
 
     private static final String REMEDY = ": start or reconnect the voters that are down (`murmur voters`);"
-            + " if they are lost for good, see \"After a lost quorum\" in docs/guides/voting.md";
+            + " if they are permanently lost, see \"After a lost quorum\" in docs/guides/voting.md";
 
     private final Troubles troubles;
     private long unreachableSeconds;
@@ -35,17 +37,17 @@ public final class QuorumTrouble {
     }
 
     /**
-     * Returns whether a voter is reachable; null if the agent cannot know.
+     * Returns whether a voter is reachable, or null if this agent cannot know.
      *
-     * @param isStalled whether the agent is in this trouble. In a tree, a member that is dead in this group may be alive in
-     *     another, so its status counts only then
+     * @param isStalled whether this trouble is active. In a tree, a member that is dead in this group may be alive in
+     *     another, so it counts as unreachable only then
      */
     public static @Nullable Boolean reachable(EpochVoter voter, View view, boolean isStalled) {
         Member member = view.roster().find(OwnerKey.idOf(voter.key()));
         if (member != null && member.status().live()) {
             return true;
         }
-        // A flat roster has every live member, and forgets the dead after a while.
+        // A flat roster contains every live member, and eventually drops the dead.
         boolean isKnown = view.tree() == null
                 ? view.lifecycle() == Lifecycle.READY
                 : isStalled && member != null && member.status() == Status.DEAD;
@@ -71,7 +73,7 @@ public final class QuorumTrouble {
         return voters.decides(known + unknown) ? null : false;
     }
 
-    /** Call this once a second. It counts calls, so a pause of the agent raises no alarm. */
+    /** Must be called once a second. It counts ticks rather than time, so a paused agent raises no false alarm. */
     public void look(View view, DecisionView decisions, long nowMillis) {
         SignedEpoch founding = decisions.founding();
         if (founding == null || view.lifecycle() != Lifecycle.READY) {

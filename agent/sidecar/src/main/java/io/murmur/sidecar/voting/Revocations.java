@@ -23,36 +23,36 @@ import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.voting.DecisionDocuments.RevocationDocument;
 import java.nio.charset.StandardCharsets;
 
-/** Tells the swarm which passports its authority has revoked. */
+/** Verifies and publishes revocations. */
 record Revocations(Node node, Entries entries) {
-    RevocationDocument tell(byte[] body, Creation creation) throws ApiException {
+    RevocationDocument publish(byte[] body, Creation creation) throws ApiException {
         new VotingNeeds(node).authority();
         Revocation revocation = read(body);
         Bytes authority = AuthorityKey.read(node.config().security().authority());
         if (!revocation.isBy(authority, new VoteSignatures(), new Hasher())) {
             throw new ApiException(Problem.of(
-                    ProblemKind.FORGED, "its signature is not that of the key in security.authority of this agent"));
+                    ProblemKind.FORGED, "its signature does not match this agent's security.authority"));
         }
         byte[] key = Passports.key(node.publicKey(), revocation, new Hasher());
-        if (!isTold(key, revocation)) {
+        if (!isPublished(key, revocation)) {
             var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE, creation);
         }
         return new RevocationDocument(
                 Documents.hex(OwnerKey.idOf(revocation.key())), revocation.untilMillis(), isRenewed(revocation));
     }
 
-    /** An earlier revocation must not take the place of a later one, which covers more. */
-    private boolean isTold(byte[] key, Revocation revocation) {
+    /** An earlier revocation must not overwrite a later one, which covers more passports. */
+    private boolean isPublished(byte[] key, Revocation revocation) {
         Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.place(key, new Hasher()));
-        Revocation told = entry == null ? null : Revocation.read(Bytes.of(entry.value()));
-        return told != null && told.fromMillis() >= revocation.fromMillis();
+        Revocation published = entry == null ? null : Revocation.read(Bytes.of(entry.value()));
+        return published != null && published.fromMillis() >= revocation.fromMillis();
     }
 
     private boolean isRenewed(Revocation revocation) {
         byte[] key = Passports.key(revocation.key(), new Hasher());
         Entry entry = node.view().find(Scope.SWARM, Scope.SWARM.place(key, new Hasher()));
-        Passport told = entry == null ? null : Passport.read(Bytes.of(entry.value()));
-        return told != null && !revocation.covers(told);
+        Passport published = entry == null ? null : Passport.read(Bytes.of(entry.value()));
+        return published != null && !revocation.covers(published);
     }
 
     private static Revocation read(byte[] body) throws ApiException {
@@ -60,7 +60,7 @@ record Revocations(Node node, Entries entries) {
             return SwarmFile.REVOCATION.parse(new String(body, StandardCharsets.UTF_8));
         } catch (SwarmFileException e) {
             throw new ApiException(
-                    Problem.badRequest("the body must be what `murmur ca revoke` makes: " + e.getMessage()));
+                    Problem.badRequest("the body must be a file written by `murmur ca revoke`: " + e.getMessage()));
         }
     }
 }

@@ -22,10 +22,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the voters that an agent knows.
+ * Looks up voters in a {@link DecisionView}, and converts them to documents.
  *
- * @param swarm has their names and status
- * @param isStalled whether the agent reports that the voters cannot decide
+ * @param swarm supplies their names and status
+ * @param isStalled whether the quorum trouble is active
  */
 record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
     VotersDocument describe() {
@@ -71,7 +71,7 @@ record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
                 QuorumTrouble.reachable(voter, swarm, isStalled));
     }
 
-    /** Compares each epoch with the one before, in which the same voters had other weights. */
+    /** Compares each reweighted epoch with its predecessor, which has the same voters. */
     private List<VoterChangeDocument> history() {
         List<VoterChangeDocument> changes = new ArrayList<>();
         Epoch before = null;
@@ -104,7 +104,7 @@ record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
                 : new VoterChangeDocument(id(voter), name(voter), after.millis(), change, stake(was), stake(is));
     }
 
-    /** Returns the public key of the voter with this name, or whose id begins so; null if there is none. */
+    /** Returns the public key of the voter with this name or id prefix, or null. Rejects an ambiguous one. */
     @Nullable
     Bytes key(String wanted) throws ApiException {
         SignedEpoch founding = view.founding();
@@ -119,7 +119,7 @@ record VoterFinder(DecisionView view, View swarm, boolean isStalled) {
         }
         if (found.size() > 1) {
             throw new ApiException(Problem.badRequest(
-                    found.size() + " voters are called \"" + wanted + "\": write the id, or more of it"));
+                    found.size() + " voters match \"" + wanted + "\": use the id, or a longer prefix of it"));
         }
         return found.isEmpty() ? null : found.getFirst().key();
     }

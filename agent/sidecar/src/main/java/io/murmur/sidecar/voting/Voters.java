@@ -30,7 +30,7 @@ import io.murmur.sidecar.voting.DecisionDocuments.VotersDocument;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
-/** Says which agents vote, and tells the swarm when the authority names them. */
+/** Handles the requests that read and publish the voter set. */
 final class Voters {
     private final Node node;
     private final Entries entries;
@@ -52,18 +52,18 @@ final class Voters {
         return finder().describe();
     }
 
-    /** Returns what proves to the authority which voters there are now. */
+    /** Returns the proof of the current voter set, for the authority. */
     TrailDocument trail() throws ApiException {
         needs.voters();
         DecisionView view = node.decisions().view();
         EpochTrail trail = view.trail(view.epochs().lastKey());
         if (trail == null) {
-            throw new ApiException(Problem.notFound("this agent does not know yet how its voters came to vote"));
+            throw new ApiException(Problem.notFound("this agent has not yet received the history of the voter set"));
         }
         return new TrailDocument(SwarmFile.VOTERS.text(trail));
     }
 
-    /** Returns what proves that a voter lied. */
+    /** Returns the proof that a voter signed conflicting messages. */
     EvidenceDocument evidence(String voter) throws ApiException {
         needs.voters();
         DecisionView view = node.decisions().view();
@@ -74,33 +74,33 @@ final class Voters {
         Evidence evidence = view.evidence().get(key);
         EpochTrail trail = evidence == null ? null : view.trail(evidence.epoch());
         if (evidence == null || trail == null) {
-            throw new ApiException(Problem.notFound("this agent knows no evidence against voter \"" + voter + "\""));
+            throw new ApiException(Problem.notFound("this agent has no evidence against voter \"" + voter + "\""));
         }
         return new EvidenceDocument(SwarmFile.EVIDENCE.text(new ProvenLie(trail, evidence)));
     }
 
-    /** Tells the swarm its first voters, or others that take their place. */
+    /** Publishes the first voter set, a replacement or a checkpoint. */
     EpochDocument found(byte[] body, Creation creation) throws ApiException {
         needs.authority();
         SignedEpoch founding = founding(body);
         Bytes authority = AuthorityKey.read(node.config().security().authority());
         if (!founding.isBy(authority, new VoteSignatures(), new Hasher())) {
             throw new ApiException(Problem.of(
-                    ProblemKind.FORGED, "its signature is not that of the key in security.authority of this agent"));
+                    ProblemKind.FORGED, "its signature does not match this agent's security.authority"));
         }
         Epoch epoch = founding.epoch();
         DecisionView view = node.decisions().view();
         Epoch named = view.named();
-        BegunEpoch begun = view.epochs().get(epoch.number());
-        boolean isBegun = begun != null && begun.founding().epoch().hash().equals(epoch.hash());
-        boolean isKnown = begun != null && begun.founding().equals(founding);
-        if (named == null ? epoch.number() > 0 : !isBegun && !epoch.replaces(named)) {
+        BegunEpoch started = view.epochs().get(epoch.number());
+        boolean hasStarted = started != null && started.founding().epoch().hash().equals(epoch.hash());
+        boolean isKnown = started != null && started.founding().equals(founding);
+        if (named == null ? epoch.number() > 0 : !hasStarted && !epoch.replaces(named)) {
             throw new ApiException(Problem.of(
                     ProblemKind.FOUNDED,
                     named == null
-                            ? "begin with the first voters, which this agent does not know"
-                            : "name others with `murmur ca found --after` and the file that named the present ones;"
-                                    + " if those have lost their quorum for good, start over with a new authority"));
+                            ? "start with the first voter set, which this agent does not know"
+                            : "replace them with `murmur ca found --after` and the file that appointed them;"
+                                    + " if they have permanently lost their quorum, start over with a new authority"));
         }
         if (!isKnown) {
             byte[] key = Entries.patiently(node.decide((decisions, now) -> decisions.epochKey(epoch)));
@@ -122,7 +122,7 @@ final class Voters {
             return SwarmFile.FOUNDING.parse(new String(body, StandardCharsets.UTF_8));
         } catch (SwarmFileException e) {
             throw new ApiException(
-                    Problem.badRequest("the body must be what `murmur ca found` makes: " + e.getMessage()));
+                    Problem.badRequest("the body must be a file written by `murmur ca found`: " + e.getMessage()));
         }
     }
 }

@@ -5,22 +5,22 @@ import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.node.Node;
 
-/** What an agent needs before it can take part in decisions. */
+/** The preconditions of the voting requests. */
 record VotingNeeds(Node node) {
-    /** Refuses a request if the agent trusts no authority. */
+    /** Rejects the request if no authority is configured. */
     void authority() throws ApiException {
         if (node.config().security().authority().isEmpty()) {
             throw new ApiException(Problem.of(
-                    ProblemKind.NO_AUTHORITY, "set security.authority at all agents to the key that names the voters"));
+                    ProblemKind.NO_AUTHORITY, "set security.authority at all agents to the authority's public key"));
         }
     }
 
-    /** Refuses a request if the agent trusts no authority, or knows no voters. */
+    /** Rejects the request if no authority is configured, or no voter set is known. */
     void voters() throws ApiException {
         authority();
         if (node.decisions().view().founding() == null) {
             throw new ApiException(Problem.of(
-                    ProblemKind.NO_VOTERS, "make an epoch with `murmur ca found`, and tell it with `murmur found`"));
+                    ProblemKind.NO_VOTERS, "sign a voter set with `murmur ca found`, and publish it with `murmur found`"));
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Questions, voters, passports and revocations. */
+/** The HTTP API for questions and voters, and the publishing of passports and revocations. */
 @NullMarked
 package io.murmur.sidecar.voting;
 

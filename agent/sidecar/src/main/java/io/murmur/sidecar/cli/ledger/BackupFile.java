@@ -6,7 +6,7 @@ import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.backup.BackupFrame;
 import io.murmur.ledger.backup.BackupReader;
 import io.murmur.ledger.format.FramedFiles;
-import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.Failure;\nimport io.murmur.sidecar.cli.base.Shown;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,38 +18,35 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.Consumer;
 
-/** A backup on this machine, as the commands read and write it. */
+/** Reads and writes local backup files. */
 final class BackupFile {
     private BackupFile() {}
 
     /**
-     * A backup, as {@code --json} prints it.
+     * A backup's summary, as {@code --json} prints it.
      *
-     * @param records those of state machines
+     * @param records the number of state machine records
      * @param counter the highest version or fencing token
      */
     record Description(
             String ledger, int shards, String taken, long keys, long records, long counter, String checksum) {
 
-        String words() {
+        String summary() {
             return keys + " keys and " + records + " records of ledger " + ledger + ", as of " + taken
                     + "; versions and fencing tokens up to " + counter;
         }
     }
 
-    /** Writes the bytes of a backup. */
+    /** Produces the bytes of a backup. */
     interface Content<T> {
         T write(OutputStream out) throws IOException;
     }
 
-    /** A backup that has its name, and what its writer returned. */
+    /** A completed backup, and the value that its {@link Content} returned. */
     record Written<T>(Description description, T result) {}
 
-    static String time(long epochMillis) {
-        return Instant.ofEpochMilli(epochMillis).truncatedTo(ChronoUnit.SECONDS).toString();
-    }
-
-    /** Reads and verifies a backup. */
+    
+/** Reads and verifies a backup. */
     static Description read(Path file, Consumer<BackupFrame.Rows> rows) {
         try (InputStream in = Files.newInputStream(file)) {
             return describe(BackupReader.read(in, rows));
@@ -62,22 +59,25 @@ final class BackupFile {
         }
     }
 
-    /** Writes a draft that only its owner may read, reads it back, and gives it its name. A failure leaves the old file. */
+    /**
+     * Writes a temporary file that only its owner can read, verifies it, and renames it. A failure leaves the old file
+     * intact.
+     */
     static <T> Written<T> write(Path file, Content<T> content) {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new Failure(Failure.MISUSE, file + " is not a regular file");
         }
         try {
-            Path folder = requireNonNull(file.toAbsolutePath().getParent());
-            Path draft = Files.createTempFile(folder, "." + file.getFileName() + ".", ".draft");
-            draft.toFile().deleteOnExit();
+            Path directory = requireNonNull(file.toAbsolutePath().getParent());
+            Path temporary = Files.createTempFile(directory, "." + file.getFileName() + ".", ".draft");
+            temporary.toFile().deleteOnExit();
             try {
-                Written<T> written = fill(draft, content);
-                FramedFiles.force(draft);
-                FramedFiles.publish(draft, file);
+                Written<T> written = writeAndVerify(temporary, content);
+                FramedFiles.force(temporary);
+                FramedFiles.publish(temporary, file);
                 return written;
             } finally {
-                Files.deleteIfExists(draft);
+                Files.deleteIfExists(temporary);
             }
         } catch (BackupReader.DamagedException e) {
             throw new Failure(Failure.UNREACHABLE, file + " was not written, because the backup " + e.getMessage());
@@ -88,12 +88,12 @@ final class BackupFile {
         }
     }
 
-    private static <T> Written<T> fill(Path draft, Content<T> content) throws IOException {
+    private static <T> Written<T> writeAndVerify(Path temporary, Content<T> content) throws IOException {
         T result;
-        try (OutputStream out = Files.newOutputStream(draft)) {
+        try (OutputStream out = Files.newOutputStream(temporary)) {
             result = content.write(out);
         }
-        try (InputStream in = Files.newInputStream(draft)) {
+        try (InputStream in = Files.newInputStream(temporary)) {
             return new Written<>(describe(BackupReader.read(in, _ -> {})), result);
         }
     }
@@ -103,7 +103,7 @@ final class BackupFile {
         return new Description(
                 origin.ledger(),
                 origin.shards(),
-                time(origin.epochMillis()),
+                Shown.time(origin.epochMillis()),
                 summary.keys(),
                 summary.records(),
                 summary.counter(),

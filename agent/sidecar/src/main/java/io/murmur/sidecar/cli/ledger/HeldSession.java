@@ -10,9 +10,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** A session of the ledger that this process renews until it is lost or closed. */
+/** A ledger session that this process renews until it is lost or closed. */
 final class HeldSession implements AutoCloseable {
-    /** Frequent renewals notice a revocation soon, whatever the ttl. */
+    /** Frequent renewals detect a revocation quickly, even with a long TTL. */
     private static final long INTERVAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private final Client client;
@@ -27,12 +27,12 @@ final class HeldSession implements AutoCloseable {
         this.client = client;
         this.id = session.session();
         this.lockDelay = lockDelay;
-        // The opening may have waited for an election, so the lease starts with a renewal.
+        // Opening may have waited for an election, so the lease starts with a renewal.
         long sentNanos = System.nanoTime();
         client.put("/v1/sessions/" + id, new byte[0], Map.of());
         this.lease = new SessionLease(Duration.ofMillis(session.ttlMillis()), sentNanos);
         long interval = Math.min(lease.ttlNanos() / 6, INTERVAL_NANOS_MAX);
-        // A renewal that hangs must not hold up the next one. The client's timeout bounds their number.
+        // A hanging renewal must not delay the next one. The client's timeout bounds how many are in flight.
         var _ = timer.scheduleWithFixedDelay(
                 () -> Thread.startVirtualThread(this::renew), interval, interval, TimeUnit.NANOSECONDS);
     }
@@ -46,7 +46,7 @@ final class HeldSession implements AutoCloseable {
                 throw e;
             }
             HeldSession session = new HeldSession(client, client.post(path, new byte[0]), false);
-            System.err.println("murmur: this agent has no lock delay, so the lock may pass on before the command has"
+            System.err.println("murmur: this agent does not support lock delays, so the lock may be released before the command has"
                     + " stopped; upgrade the agent");
             return session;
         }
@@ -77,14 +77,14 @@ final class HeldSession implements AutoCloseable {
         }
     }
 
-    /** Releases the session's locks at once. All work under them must have ended. */
+    /** Releases the session's locks immediately. All work under them must have stopped. */
     @Override
     public void close() {
         timer.shutdownNow();
         try {
             client.delete("/v1/sessions/" + id + (lockDelay ? "?force=true" : ""), Map.of());
         } catch (Failure e) {
-            System.err.println("murmur: session " + id + " stays open until its ttl is over: " + e.getMessage());
+            System.err.println("murmur: session " + id + " stays open until its TTL expires: " + e.getMessage());
         }
     }
 }

@@ -13,7 +13,7 @@ final class LedgerAddCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "KEY")
     private String key = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "AMOUNT", description = "A whole number (default: 1).")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "AMOUNT", description = "An integer (default: 1).")
     private long amount = 1;
 
     @Override

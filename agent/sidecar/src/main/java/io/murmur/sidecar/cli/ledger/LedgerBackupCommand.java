@@ -9,14 +9,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "backup", description = "Write all keys, as they are at one moment, to a file with a checksum.")
+@Command(name = "backup", description = "Write a consistent, checksummed backup of all keys.")
 final class LedgerBackupCommand extends ApiCommand {
     @Parameters(
             paramLabel = "FILE",
             description = "The backup. An existing file is replaced once the new one is complete.")
     private Path file = Path.of("");
 
-    @Option(names = "--verify", description = "Only check an existing FILE, without an agent.")
+    @Option(names = "--verify", description = "Only verify an existing FILE. Needs no agent.")
     private boolean verify;
 
     @Override
@@ -24,7 +24,7 @@ final class LedgerBackupCommand extends ApiCommand {
         BackupFile.Description backup = verify
                 ? BackupFile.read(file, _ -> {})
                 : BackupFile.write(file, this::download).description();
-        out().println(json() ? Json.text(backup) : file + (verify ? " is intact: " : " written: ") + backup.words());
+        out().println(json() ? Json.text(backup) : file + (verify ? " is intact: " : " written: ") + backup.summary());
         return 0;
     }
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "ledger",
-        description = "Show the ledger, whose keys never differ between agents, or do one of these:",
+        description = "Read, write and administer strongly consistent keys. Without a subcommand, show the status.",
         subcommands = {
             LedgerPutCommand.class,
             LedgerGetCommand.class,
@@ -49,10 +49,10 @@ public final class LedgerCommand extends ApiCommand {
         return version == null ? Map.of() : Map.of("If-Match", "\"" + version + "\"");
     }
 
-    /** Returns a key for people. */
+    /** Formats a key as one human-readable line. */
     static String words(LedgerKeyDocument key) {
         if (key.value() != null || key.valueBase64() != null) {
-            return key.key() + " = " + Documents.forPeople(key.bytes());
+            return key.key() + " = " + Documents.printer(key.bytes());
         }
         return key.key() + (key.version() == 0 ? " is missing" : ", version " + key.version());
     }
@@ -61,12 +61,12 @@ public final class LedgerCommand extends ApiCommand {
         out.println(key.key() + " written, version " + key.version());
     }
 
-    /** Sends a transaction, prints its results, and fails if it is refused. */
-    static int transact(ApiCommand by, byte[] body, Shape<List<LedgerKeyDocument>> forPeople) {
+    /** Sends a transaction and prints its results. Fails if it is rejected. */
+    static int transact(ApiCommand command, byte[] body, Shape<List<LedgerKeyDocument>> printer) {
         TransactionResultDocument result =
-                by.show(by.client().post("/v1/ledger", body), TransactionResultDocument.class, (ended, out) -> {
-                    if (ended.committed()) {
-                        forPeople.print(ended.results(), out);
+                command.show(command.client().post("/v1/ledger", body), TransactionResultDocument.class, (response, out) -> {
+                    if (response.committed()) {
+                        printer.print(response.results(), out);
                     }
                 });
         if (!result.committed()) {

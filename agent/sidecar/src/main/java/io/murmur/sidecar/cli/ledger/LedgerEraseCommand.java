@@ -24,9 +24,9 @@ final class LedgerEraseCommand extends ApiCommand {
 
     @Override
     public Integer call() {
-        String answer = client().post(
+        String response = client().post(
                         "/v1/ledger-erasures?deadline=" + Client.escaped(wait), new byte[0], Duration.ofMinutes(2));
-        if (!show(answer, ErasureDocument.class, LedgerEraseCommand::print).complete()) {
+        if (!show(response, ErasureDocument.class, LedgerEraseCommand::print).complete()) {
             throw new Failure(Failure.NO, "not every replica has confirmed, so deleted values may still be on a disk");
         }
         return 0;

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "get", description = "Read a key: never older than the last write that any agent has acknowledged.")
+@Command(name = "get", description = "Read a key. The result reflects every acknowledged write.")
 final class LedgerGetCommand extends ApiCommand {
     @Parameters(paramLabel = "KEY")
     private String key = "";

@@ -12,9 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "list", description = "List keys in their order.")
+@Command(name = "list", description = "List keys in sorted order.")
 final class LedgerListCommand extends ApiCommand {
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys that begin so.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
     private String prefix = "";
 
     @Spec
@@ -37,13 +37,13 @@ final class LedgerListCommand extends ApiCommand {
         return 0;
     }
 
-    /** Goes on without the snapshot if there is none, as with agents of an older release or a reader that pauses. */
+    /** Continues without the snapshot if it is unavailable: the agent is older, or the snapshot has expired. */
     private String page(String after) {
         if (snapshot != null) {
             try {
                 return client().get(path(after) + "&snapshot=" + snapshot);
             } catch (Failure e) {
-                spec.commandLine().getErr().println("murmur: the pages are not of one moment: " + e.getMessage());
+                spec.commandLine().getErr().println("murmur: the pages are not from one snapshot: " + e.getMessage());
             }
         }
         return client().get(path(after));

@@ -10,15 +10,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "put", description = "Write a key. When this succeeds, a quorum holds it.")
+@Command(name = "put", description = "Write a key. On success, a quorum has stored it.")
 final class LedgerPutCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "KEY")
     private String key = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "Text; or see --file.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value as text. See also --file.")
     private @Nullable String value;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Take the value from a file, - for standard input.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Read the value from a file; - for standard input.")
     private @Nullable String file;
 
     @Option(
@@ -30,7 +30,7 @@ final class LedgerPutCommand extends ApiCommand {
     @Override
     public Integer call() {
         if ((value == null) == (file == null)) {
-            throw new Failure(Failure.MISUSE, "put needs a VALUE or --file, one of the two");
+            throw new Failure(Failure.MISUSE, "put needs either a VALUE or --file");
         }
         byte[] bytes =
                 value == null ? new InputFile(String.valueOf(file)).bytes() : value.getBytes(StandardCharsets.UTF_8);

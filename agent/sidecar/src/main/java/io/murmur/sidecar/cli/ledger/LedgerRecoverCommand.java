@@ -3,7 +3,7 @@ package io.murmur.sidecar.cli.ledger;
 import io.murmur.ledger.backup.LedgerRecovery;
 import io.murmur.ledger.node.StoppedMember;
 import io.murmur.ledger.raft.RaftHost;
-import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.Failure;\nimport io.murmur.sidecar.cli.base.Shown;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.MachineJars;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "recover",
-        description = "Write a backup from the data directories that are left of a ledger, and say what may be lost."
+        description = "Write a backup from the surviving data directories of a ledger, and report what may be lost."
                 + " It needs no agent, and does not change the directories.")
 final class LedgerRecoverCommand implements Callable<Integer> {
     @Spec
@@ -33,10 +33,10 @@ final class LedgerRecoverCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "DIR",
             required = true,
-            description = "The data directory of a stopped agent, or its folder `ledger`. Name all that you have.")
+            description = "The data directory of a stopped agent, or its subdirectory `ledger`. Pass all that you have.")
     private List<Path> directories = List.of();
 
-    @Option(names = "--machine", paramLabel = "JAR", description = "A jar of `ledger.machines`. It may be repeated.")
+    @Option(names = "--machine", paramLabel = "JAR", description = "A jar from `ledger.machines`. May be repeated.")
     private List<String> jars = List.of();
 
     @Option(names = "--allow-missing", description = "Write the backup even if a shard has no usable copy.")
@@ -45,7 +45,7 @@ final class LedgerRecoverCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** What {@code --json} prints. */
+    /** The output of {@code --json}. */
     record Recovered(BackupFile.Description backup, List<LedgerRecovery.ShardReport> shards) {}
 
     @Override
@@ -72,7 +72,7 @@ final class LedgerRecoverCommand implements Callable<Integer> {
             throw new Failure(
                     Failure.NO,
                     String.join("; ", recovery.missing())
-                            + ": name more directories with --from, or give up those keys with --allow-missing");
+                            + ": pass more directories with --from, or give up those keys with --allow-missing");
         }
         var written = BackupFile.write(file, recovery::write);
         PrintWriter out = spec.commandLine().getOut();
@@ -83,21 +83,21 @@ final class LedgerRecoverCommand implements Callable<Integer> {
         written.result().forEach(shard -> print(shard, out));
         if (written.result().size() > 1) {
             out.println(
-                    "Shards may end at different moments, so a late transaction over several may be there in part.");
+                    "Shards may end at different times, so a recent cross-shard transaction may be only partly recovered.");
         }
         out.println("Sessions and locks are not recovered.");
-        out.println(file + " written: " + written.description().words());
+        out.println(file + " written: " + written.description().summary());
     }
 
     private static void print(LedgerRecovery.ShardReport shard, PrintWriter out) {
         if (shard.source().isEmpty()) {
             out.println("shard " + shard.shard() + ": no usable copy");
-            out.println("  lost: all its keys, and its counter, so restore with a margin above all it ever gave out");
+            out.println("  lost: all its keys and its counter, so restore with a margin above every version and token it issued");
         } else {
             out.println("shard " + shard.shard() + ": " + shard.rows() + " keys and records from " + shard.source()
                     + " (usable copies: " + shard.copies() + ")");
             out.println("  may be lost: writes after entry " + shard.index() + " of term " + shard.term()
-                    + "; this copy was last written at " + BackupFile.time(shard.writtenMillis()));
+                    + "; this copy was last written at " + Shown.time(shard.writtenMillis()));
         }
         if (shard.completed() + shard.dropped() > 0) {
             out.println("  open transactions: " + shard.completed() + " completed, " + shard.dropped()

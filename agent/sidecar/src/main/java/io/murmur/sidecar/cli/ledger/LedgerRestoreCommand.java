@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "restore", description = "Load a backup into a running ledger, which serves no keys meanwhile.")
+@Command(name = "restore", description = "Load a backup into a running ledger, which serves no keys until the restore finishes.")
 final class LedgerRestoreCommand extends ApiCommand {
     private static final String PATH = "/v1/ledger-restores";
     private static final int FRAMES_IN_FLIGHT = 4;
@@ -39,7 +39,7 @@ final class LedgerRestoreCommand extends ApiCommand {
                     + " requests since the backup (default: ${DEFAULT-VALUE}).")
     private long margin = 1_000_000_000;
 
-    /** What {@code --json} prints. */
+    /** The output of {@code --json}. */
     record Restored(BackupFile.Description backup, long margin, long version) {}
 
     @Override
@@ -47,11 +47,11 @@ final class LedgerRestoreCommand extends ApiCommand {
         Client client = client();
         long[] shardBytes = new long[shards(client)];
         BackupFile.Description backup = BackupFile.read(file, frame -> LedgerRestore.weigh(frame.rows(), shardBytes));
-        RestoreDocument begun = begin(client, backup, shardBytes);
-        String path = PATH + "/" + begun.restore();
+        RestoreDocument started = start(client, backup, shardBytes);
+        String path = PATH + "/" + started.restore();
         try {
             if (!upload(client, path + "/rows").equals(backup)) {
-                throw new Failure(Failure.NO, file + " has changed meanwhile");
+                throw new Failure(Failure.NO, file + " changed during the restore");
             }
             client.post(path + "/finish", new byte[0], STEP_TIMEOUT);
         } catch (Failure e) {
@@ -61,10 +61,10 @@ final class LedgerRestoreCommand extends ApiCommand {
                             + e.getMessage());
         }
         if (json()) {
-            out().println(Json.text(new Restored(backup, margin, begun.version())));
+            out().println(Json.text(new Restored(backup, margin, started.version())));
         } else {
-            out().println("restored " + backup.words());
-            out().println("raised by a margin of " + margin + ": every key has version " + begun.version()
+            out().println("restored " + backup.summary());
+            out().println("raised by a margin of " + margin + ": every key has version " + started.version()
                     + ", and new versions and fencing tokens are higher");
         }
         return 0;
@@ -78,7 +78,7 @@ final class LedgerRestoreCommand extends ApiCommand {
         return status.shards().size();
     }
 
-    /** Sends a few frames at a time, so that reading, replicating and syncing overlap. */
+    /** Keeps a few frames in flight, so that reading, replicating and syncing overlap. */
     private BackupFile.Description upload(Client client, String path) {
         Deque<CompletableFuture<String>> pending = new ArrayDeque<>();
         try {
@@ -97,7 +97,7 @@ final class LedgerRestoreCommand extends ApiCommand {
         }
     }
 
-    private RestoreDocument begin(Client client, BackupFile.Description backup, long[] bytes) {
+    private RestoreDocument start(Client client, BackupFile.Description backup, long[] bytes) {
         var request = new RestoreRequestDocument(
                 backup.counter(), margin, Arrays.stream(bytes).boxed().toList(), replace);
         try {

@@ -18,19 +18,19 @@ final class LedgerSessionsCommand extends ApiCommand {
             names = "--end",
             paramLabel = "SESSION",
             description =
-                    "End this session first. A lock of `murmur lock` passes on once its command has stopped or its ttl has run out.")
-    private @Nullable String ended;
+                    "Revoke this session first. A lock held by `murmur lock` is released once its command has stopped or its TTL has expired.")
+    private @Nullable String revoked;
 
-    @Option(names = "--force", description = "With --end: release the locks at once, even if their holder still runs.")
+    @Option(names = "--force", description = "With --end: release the locks immediately, even if their holder is still running.")
     private boolean force;
 
     @Override
     public Integer call() {
-        if (force && ended == null) {
+        if (force && revoked == null) {
             throw new Failure(Failure.MISUSE, "--force needs --end");
         }
-        if (ended != null) {
-            client().delete("/v1/sessions/" + Client.escaped(ended) + (force ? "?force=true" : ""), Map.of());
+        if (revoked != null) {
+            client().delete("/v1/sessions/" + Client.escaped(revoked) + (force ? "?force=true" : ""), Map.of());
         }
         show(client().get("/v1/sessions"), SessionsDocument.class, LedgerSessionsCommand::print);
         return 0;

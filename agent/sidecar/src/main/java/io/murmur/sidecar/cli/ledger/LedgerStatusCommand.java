@@ -19,10 +19,10 @@ final class LedgerStatusCommand extends ApiCommand {
         return show(this);
     }
 
-    /** Shows the status, with the options of a command. */
-    static int show(ApiCommand by) {
+    /** Prints the status, using the options of {@code command}. */
+    static int show(ApiCommand command) {
         LedgerStatusDocument status =
-                by.show(by.client().get("/v1/ledger-status"), LedgerStatusDocument.class, LedgerStatusCommand::print);
+                command.show(command.client().get("/v1/ledger-status"), LedgerStatusDocument.class, LedgerStatusCommand::print);
         return status.troubles().isEmpty() ? 0 : Failure.NO;
     }
 

@@ -7,19 +7,19 @@ import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "transact", description = "Take several steps at one moment, or none of them.")
+@Command(name = "transact", description = "Apply several steps atomically.")
 final class LedgerTransactCommand extends ApiCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "The transaction in JSON, as the API takes it (default: standard input).")
+            description = "The transaction in JSON, as the API accepts it (default: standard input).")
     private String file = "-";
 
     @Override
     public Integer call() {
         InputFile input = new InputFile(file);
         String text = input.text();
-        var _ = InputFile.parse(input, text, TransactionDocument.class); // the agent could not name the file
+        var _ = InputFile.parse(input, text, TransactionDocument.class); // Validated here, because the agent's error could not name the file.
         return LedgerCommand.transact(
                 this,
                 text.getBytes(StandardCharsets.UTF_8),

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "verify",
-        description = "Check a proof without an agent. It needs --root or --signer, from somebody you trust.")
+        description = "Verify a proof without an agent. Needs --root or --signer from a source that you trust.")
 final class LedgerVerifyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -38,7 +38,7 @@ final class LedgerVerifyCommand implements Callable<Integer> {
             names = "--signer",
             paramLabel = "IDENTITY",
             split = ",",
-            description = "Agents of which one must have signed the shard's root, as `murmur version` shows them.")
+            description = "Trusted agents, as `murmur version` shows them. One must have signed the shard's root.")
     private List<String> signers = List.of();
 
     @Override
@@ -46,10 +46,10 @@ final class LedgerVerifyCommand implements Callable<Integer> {
         if (root == null && signers.isEmpty()) {
             throw new Failure(
                     Failure.MISUSE,
-                    "say what you trust, by --root or --signer: anybody can make a proof under a root of their own");
+                    "specify what you trust with --root or --signer: anyone can create a proof under their own root");
         }
         try {
-            return verify(whole(Json.read(new InputFile(file).bytes(), LedgerProofDocument.class)));
+            return verify(requireComplete(Json.read(new InputFile(file).bytes(), LedgerProofDocument.class)));
         } catch (IllegalArgumentException e) {
             throw new Failure(Failure.MISUSE, "the proof cannot be checked: " + e.getMessage());
         }
@@ -75,7 +75,7 @@ final class LedgerVerifyCommand implements Callable<Integer> {
         return finding.holds() ? 0 : Failure.NO;
     }
 
-    private static LedgerProofDocument whole(LedgerProofDocument proof) {
+    private static LedgerProofDocument requireComplete(LedgerProofDocument proof) {
         if (proof.content() == null
                 || proof.anchor() == null
                 || Stream.<@Nullable String>of(

@@ -25,29 +25,29 @@ final class LedgerWatchCommand extends ApiCommand {
     private static final String ID = "id: ";
     private static final String DATA = "data: ";
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys that begin so.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
     private String prefix = "";
 
     @Option(
             names = "--since",
             paramLabel = "CURSOR",
-            description = "Go on after a list or an earlier watch, at any agent.")
+            description = "Resume after a list or an earlier watch, at any agent.")
     private String since = "";
 
-    @Option(names = "--count", paramLabel = "N", description = "End after so many changes.")
+    @Option(names = "--count", paramLabel = "N", description = "Exit after N changes.")
     private long count = Long.MAX_VALUE;
 
     @Option(
             names = "--idle-timeout",
             paramLabel = "TIME",
-            description = "Connect again after this much silence, from 1s to 1h (default: 35s).")
+            description = "Reconnect after this long without data, from 1s to 1h (default: 35s).")
     private String idleTimeout = "35s";
 
     @Override
     public Integer call() {
         Duration timeout = idleTimeout();
         InputStream events = connect(timeout);
-        while (fallsSilent(events)) {
+        while (followUntilIdle(events)) {
             try {
                 events = connect(timeout);
             } catch (Failure e) {
@@ -55,7 +55,7 @@ final class LedgerWatchCommand extends ApiCommand {
             }
         }
         if (count > 0) {
-            throw new Failure(Failure.UNREACHABLE, "the agent has ended the watch; go on with --since " + since);
+            throw new Failure(Failure.UNREACHABLE, "the agent closed the watch; resume it with --since " + since);
         }
         return 0;
     }
@@ -68,17 +68,17 @@ final class LedgerWatchCommand extends ApiCommand {
                 return timeout;
             }
         } catch (IllegalArgumentException | ArithmeticException _) {
-            // refused below
+            // Rejected below.
         }
-        throw new Failure(Failure.MISUSE, "--idle-timeout must be a time from 1s to 1h, not " + idleTimeout);
+        throw new Failure(Failure.MISUSE, "--idle-timeout must be a duration from 1s to 1h, not " + idleTimeout);
     }
 
     private InputStream connect(Duration timeout) {
         return client().stream("/v1/ledger-watch?prefix=" + Client.escaped(prefix), since, timeout);
     }
 
-    /** Prints the events of one connection. Returns true if it timed out, and false if it ended. */
-    private boolean fallsSilent(InputStream events) {
+    /** Prints the events of one connection. Returns true if it timed out, and false if it was closed. */
+    private boolean followUntilIdle(InputStream events) {
         try (events) {
             follow(new BufferedReader(new InputStreamReader(events, StandardCharsets.UTF_8)));
             return false;
@@ -87,9 +87,9 @@ final class LedgerWatchCommand extends ApiCommand {
         }
     }
 
-    private Failure cutOff(String why) {
+    private Failure cutOff(String reason) {
         return new Failure(
-                Failure.UNREACHABLE, "the watch is cut off: " + why + "; resume it at any agent with --since " + since);
+                Failure.UNREACHABLE, "the watch is cut off: " + reason + "; resume it at any agent with --since " + since);
     }
 
     private void follow(BufferedReader lines) throws IOException {
@@ -110,7 +110,7 @@ final class LedgerWatchCommand extends ApiCommand {
 
     private void print(String event, String data) {
         if (event.equals("reset")) {
-            throw new Failure(Failure.NO, "changes were missed: list the keys anew");
+            throw new Failure(Failure.NO, "changes were missed: list the keys again");
         }
         if (event.equals("unavailable")) {
             throw cutOff(Json.read(data, ResetDocument.class).reason());

@@ -28,11 +28,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lock",
         description = {
-            "Run a command while holding a lock of the ledger: murmur lock NAME -- COMMAND.",
-            "The command finds its fencing token in MURMUR_LOCK_TOKEN, and gets the signals of this process. Its exit code is passed on. If the lock is lost, the command and all it has started are ended, and the exit code is 3."
+            "Run a command while holding a ledger lock: murmur lock NAME -- COMMAND.",
+            "The command receives its fencing token in MURMUR_LOCK_TOKEN. Signals are forwarded to it, and its exit code is returned. If the lock is lost, the command and its descendants are terminated, and the exit code is 3."
         })
 public final class LockCommand extends ApiCommand {
-    private static final Set<PosixSignal> ENDS_THE_WAIT =
+    private static final Set<PosixSignal> INTERRUPTING_SIGNALS =
             Set.of(PosixSignal.HUP, PosixSignal.INT, PosixSignal.QUIT, PosixSignal.ALRM, PosixSignal.TERM);
 
     @Parameters(index = "0", paramLabel = "NAME")
@@ -47,32 +47,32 @@ public final class LockCommand extends ApiCommand {
             description = "Give up after this time, from 0s to 1h (default: never).")
     private @Nullable String wait;
 
-    @Option(names = "--permits", paramLabel = "N", description = "How many may hold it at once (default: 1).")
+    @Option(names = "--permits", paramLabel = "N", description = "How many holders the lock allows at once (default: 1).")
     private int permits = 1;
 
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
             description =
-                    "How long the lock stays closed after its last renewal, if this process or its agent fails (default: 15s).")
+                    "How long the lock stays held after its last renewal, if this process or its agent fails (default: 15s).")
     private String ttl = "15s";
 
     @Option(
             names = "--value",
             paramLabel = "TEXT",
-            description = "What others read of the holder, such as a leader's address.")
+            description = "A value that others can read while the lock is held, such as a leader's address.")
     private String value = "";
 
     @Override
     public Integer call() throws InterruptedException {
-        // Closed in reverse order: the lock is released only after the command's processes have ended.
+        // Closed in reverse order, so the lock is released only after the command's processes have exited.
         try (Watchdog watchdog = Watchdog.start();
                 SignalQueue signals = SignalQueue.open();
                 HeldSession session = HeldSession.open(client(), ttl)) {
             watchdog.awaitReady();
             CompletableFuture<PermitDocument> permit =
                     CompletableFuture.supplyAsync(() -> acquire(session), Thread::startVirtualThread);
-            Optional<PosixSignal> interruption = awaitTurn(permit, session, signals);
+            Optional<PosixSignal> interruption = awaitPermit(permit, session, signals);
             if (interruption.isPresent()) {
                 return interruption.get().exitCode();
             }
@@ -89,13 +89,13 @@ public final class LockCommand extends ApiCommand {
         }
     }
 
-    /** Waits for the permit or its refusal. Returns the signal that has ended the wait instead, if any. */
-    private Optional<PosixSignal> awaitTurn(CompletableFuture<?> permit, HeldSession session, SignalQueue signals)
+    /** Waits until the permit is granted or denied. Returns the signal that interrupted the wait, if any. */
+    private Optional<PosixSignal> awaitPermit(CompletableFuture<?> permit, HeldSession session, SignalQueue signals)
             throws InterruptedException {
         do {
             requireLease(session, "stopped waiting for the lock " + name + ": ");
             Optional<PosixSignal> signal = signals.poll(LockSupervisor.POLL_INTERVAL);
-            if (signal.filter(ENDS_THE_WAIT::contains).isPresent()) {
+            if (signal.filter(INTERRUPTING_SIGNALS::contains).isPresent()) {
                 return signal;
             }
             signal.filter(PosixSignal.TSTP::equals).ifPresent(JobControl::stopThisProcess);
@@ -119,7 +119,7 @@ public final class LockCommand extends ApiCommand {
                         client().put(path, value.getBytes(StandardCharsets.UTF_8), Duration.ofHours(1)),
                         PermitDocument.class);
             } catch (Failure e) {
-                // asking again is safe, because a holder keeps its token
+                // Retrying is safe, because a holder keeps its token.
                 if (wait != null
                         || session.lease().loss(System.nanoTime()).isPresent()
                         || Stream.of("held", "no-quorum", "outcome-unknown").noneMatch(e::is)) {

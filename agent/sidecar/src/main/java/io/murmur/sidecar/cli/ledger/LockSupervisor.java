@@ -9,7 +9,10 @@ import io.murmur.sidecar.process.Watchdog;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Supervises the command of {@code murmur lock}: forwards signals to it, and ends all its processes before the lease ends. */
+/**
+ * Supervises the command of {@code murmur lock}: forwards signals, and stops all its processes before the lease
+ * expires.
+ */
 final class LockSupervisor {
     static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -20,10 +23,12 @@ final class LockSupervisor {
     private long watchdogNanos;
     private boolean watchdogGone;
 
-    /** Whether the processes have been sent SIGTERM. Many programs take a second one for an order to hurry. */
+    /**
+     * Whether SIGTERM has been sent. It is sent once, because many programs treat a second one as a forced shutdown.
+     */
     private boolean terminating;
 
-    /** Whether the command has exited by itself and left processes behind. These are killed at {@link #leftoversNanos}. */
+    /** Whether the command has exited and left processes behind. They are killed at {@link #leftoversNanos}. */
     private boolean leftovers;
 
     private long leftoversNanos;
@@ -35,9 +40,9 @@ final class LockSupervisor {
         this.watchdog = watchdog;
     }
 
-    /** Returns when no process is left, or when some that cannot be killed have outlived the lease. */
+    /** Returns when no process is left, or when the lease has expired although some could not be killed. */
     void run(SignalQueue signals) throws InterruptedException {
-        informWatchdog();
+        updateWatchdog();
         try (JobControl job = new JobControl(child)) {
             while (!child.hasExited() || group.isAlive()) {
                 boolean resume = job.followStop();
@@ -50,10 +55,10 @@ final class LockSupervisor {
                     group.signal(PosixSignal.CONT);
                 }
                 signals.poll(POLL_INTERVAL).ifPresent(signal -> forward(signal, job));
-                informWatchdog();
+                updateWatchdog();
             }
         } finally {
-            group.signal(PosixSignal.KILL); // also catches a process that was forked while the group was being listed
+            group.signal(PosixSignal.KILL); // Also catches a process forked while the group was being listed.
         }
     }
 
@@ -70,10 +75,10 @@ final class LockSupervisor {
     private void terminate() {
         terminating = true;
         group.signal(PosixSignal.TERM);
-        group.signal(PosixSignal.CONT); // a stopped process acts on no other signal
+        group.signal(PosixSignal.CONT); // A stopped process cannot handle SIGTERM until it continues.
     }
 
-    /** A signal such as SIGHUP or SIGUSR1 is a message to the command itself, and would kill its children. */
+    /** Signals such as SIGHUP and SIGUSR1 go to the command alone, because they would kill its children. */
     private void forward(PosixSignal signal, JobControl job) {
         switch (signal) {
             case TERM -> terminate();
@@ -83,7 +88,7 @@ final class LockSupervisor {
         }
     }
 
-    private void informWatchdog() {
+    private void updateWatchdog() {
         long killNanos = lease.killNanos();
         if (killNanos != watchdogNanos && !watchdogGone) {
             watchdogNanos = killNanos;
@@ -91,7 +96,7 @@ final class LockSupervisor {
                 watchdog.killAt(group, killNanos);
             } catch (IOException e) {
                 watchdogGone = true;
-                System.err.println("murmur: the watchdog has exited; if this process is killed, the command runs on");
+                System.err.println("murmur: the watchdog has exited; if this process is killed, the command keeps running");
             }
         }
     }

@@ -5,11 +5,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a session's holder can rely on its locks. All times are values of {@link System#nanoTime}.
+ * Tracks how long a session's holder can rely on its locks. All times are {@link System#nanoTime} values.
  *
- * <p>The ledger keeps a session for at least its ttl from the moment at which a successful renewal was sent. After two thirds of
- * that time the lease is lost for good. Work then has a quarter of the ttl to stop. The last twelfth is left for killing it, and
- * for clocks that run at different speeds.
+ * <p>The ledger keeps a session for at least one TTL after a successful renewal was sent. After two thirds of the TTL
+ * the lease is irrevocably lost, and work has a quarter of the TTL to stop. The last twelfth is a margin for killing
+ * it, and for clock drift.
  */
 final class SessionLease {
     private final long ttlNanos;
@@ -47,7 +47,7 @@ final class SessionLease {
         }
     }
 
-    /** Returns why the lease is lost, if it is. */
+    /** Returns why the lease is lost, or empty if it is still held. */
     synchronized Optional<String> loss(long nowNanos) {
         if (loss == null && nowNanos - renewByNanos() >= 0) {
             loss = "the session was not renewed in time" + lastFailure;

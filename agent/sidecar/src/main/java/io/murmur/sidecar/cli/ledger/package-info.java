@@ -1,4 +1,4 @@
-/** The commands for the ledger and its locks. */
+/** The commands {@code murmur ledger} and {@code murmur lock}. */
 @NullMarked
 package io.murmur.sidecar.cli.ledger;
 

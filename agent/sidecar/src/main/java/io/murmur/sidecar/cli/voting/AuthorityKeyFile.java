@@ -11,21 +11,21 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import picocli.CommandLine.Option;
 
-/** Where the authority's secret key is. */
+/** The option {@code --key}, which locates the authority's secret key. */
 final class AuthorityKeyFile {
     static final String NAME = "authority.key";
 
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "The authority's secret key (default: " + NAME + ", here).")
+            description = "The authority's secret key (default: ./" + NAME + ").")
     private Path file = Path.of(NAME);
 
     Authority authority() throws IOException {
         if (Files.notExists(file)) {
             throw new Failure(
                     Failure.MISUSE,
-                    "there is no key " + file + ": name it with --key, or make one with: murmur ca init");
+                    "there is no key " + file + ": specify it with --key, or create one with: murmur ca init");
         }
         Keys.refuseOpen(file);
         return new Authority(SwarmFile.AUTHORITY_KEY.read(file), InstantSource.system(), new SecureRandom());

@@ -18,18 +18,18 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "checkpoint",
-        description = "Confirm the present voters and their weights, so that certificates are short again.")
+        description = "Sign the current voters and their weights, which shortens later certificates.")
 final class CaCheckpointCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE", description = "What `murmur voters --out FILE` wrote.")
+    @Parameters(paramLabel = "FILE", description = "The output of `murmur voters --out FILE`.")
     private Path file = Path.of("");
 
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Where to write it (default: ${DEFAULT-VALUE}). Another one there is replaced.")
+            description = "Where to write it (default: ${DEFAULT-VALUE}). An existing file is replaced.")
     private Path out = Path.of("checkpoint.epoch");
 
     @Mixin
@@ -40,13 +40,13 @@ final class CaCheckpointCommand implements Callable<Integer> {
         Authority authority = key.authority();
         EpochTrail trail = SwarmFile.VOTERS.read(file);
         if (!authority.leads(trail)) {
-            throw new Failure(Failure.NO, file + " does not lead from voters that this authority named");
+            throw new Failure(Failure.NO, file + " does not descend from voters that this authority signed");
         }
         SwarmFile.FOUNDING.replace(out, authority.sign(trail.end()));
         PrintWriter to = spec.commandLine().getOut();
         to.println("confirmed: the voters and weights since "
                 + Shown.time(trail.end().millis()));
-        to.println("next, where one agent of the swarm runs: murmur found " + out);
+        to.println("next, at any one agent: murmur found " + out);
         return 0;
     }
 }

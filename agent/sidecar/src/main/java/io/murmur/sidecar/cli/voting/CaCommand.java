@@ -7,7 +7,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "ca",
-        description = "Say who belongs to a swarm, and who votes in it. None of this needs an agent.",
+        description = "Issue and revoke passports, and appoint voters. Needs no agent.",
         subcommands = {
             CaInitCommand.class,
             CaIssueCommand.class,
@@ -21,6 +21,6 @@ public final class CaCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Say what to do.");
+        throw new ParameterException(spec.commandLine(), "Specify a subcommand.");
     }
 }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "found", description = "Make the agents with these passports the voters of a swarm.")
+@Command(name = "found", description = "Sign a voter set made of the agents with these passports.")
 final class CaFoundCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -38,20 +38,20 @@ final class CaFoundCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Passports of this authority. Those of agents without a vote are left out.")
+            description = "Passports of this authority. Those of non-voters are ignored.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--after",
             paramLabel = "FILE",
-            description = "The file of the present voters, whose place these take. Without it these are the first.")
-    private @Nullable Path present;
+            description = "The file of the current voters, which these replace. Omit it for the first voters.")
+    private @Nullable Path current;
 
     @Option(
             names = "--weights",
             paramLabel = "RULE",
             description =
-                    "balanced: 40 %% by stake, 40 %% by honesty, 20 %% by presence, and not much for any one principal;"
+                    "balanced: 40 %% by stake, 40 %% by honesty, 20 %% by presence, capped for each principal;"
                             + " stake: by stake alone (default: ${DEFAULT-VALUE}).")
     private WeightRule rule = WeightRule.BALANCED;
 
@@ -75,31 +75,31 @@ final class CaFoundCommand implements Callable<Integer> {
             throw new Failure(
                     Failure.NO, "a swarm has up to " + Epoch.VOTERS_MAX + " voters, and these are " + voters.size());
         }
-        Path file = out != null ? out : Path.of(present == null ? "founding.epoch" : "next.epoch");
-        SignedEpoch founding = authority.found(voters, rule, present == null ? null : before(authority, present));
+        Path file = out != null ? out : Path.of(current == null ? "founding.epoch" : "next.epoch");
+        SignedEpoch founding = authority.found(voters, rule, current == null ? null : readPrevious(authority, current));
         try {
             SwarmFile.FOUNDING.create(file, founding);
         } catch (FileAlreadyExistsException e) {
             throw new Failure(
                     Failure.NO,
-                    file + " is there already, and stays as it is: a swarm that was founded twice would decide twice");
+                    file + " already exists and is left unchanged: a swarm founded twice could decide a question twice");
         }
         print(voters, founding.epoch(), file);
         return 0;
     }
 
-    private static Epoch before(Authority authority, Path file) throws SwarmFileException {
-        SignedEpoch before = SwarmFile.FOUNDING.read(file);
-        if (!authority.hasSigned(before)) {
+    private static Epoch readPrevious(Authority authority, Path file) throws SwarmFileException {
+        SignedEpoch previous = SwarmFile.FOUNDING.read(file);
+        if (!authority.hasSigned(previous)) {
             throw new Failure(Failure.NO, file + " is not signed by this authority");
         }
-        if (before.epoch().changes() > 0) {
-            throw new Failure(Failure.NO, file + " only confirms weights: give the file that named the present voters");
+        if (previous.epoch().changes() > 0) {
+            throw new Failure(Failure.NO, file + " is a checkpoint: pass the file that appointed the current voters");
         }
-        return before.epoch();
+        return previous.epoch();
     }
 
-    /** The voters among the passports. Of several passports of one agent the newest counts. */
+    /** Returns the passports that carry a vote. Only the newest passport of each agent counts. */
     private List<Passport> voters(Authority authority) throws SwarmFileException {
         Map<Bytes, Passport> newest = new LinkedHashMap<>();
         for (Path each : files) {
@@ -116,25 +116,25 @@ final class CaFoundCommand implements Callable<Integer> {
                 case EARLY ->
                     throw new Failure(
                             Failure.NO,
-                            each + " holds from " + Shown.time(passport.fromMillis())
-                                    + " on only: is the clock of this machine right?");
+                            each + " is not valid before " + Shown.time(passport.fromMillis())
+                                    + ": check this machine's clock");
                 case EXPIRED ->
                     throw new Failure(
                             Failure.NO,
                             each + " expired at " + Shown.time(passport.untilMillis())
-                                    + ": make a new one with: murmur ca issue");
+                                    + ": issue a new one with: murmur ca issue");
             }
         }
         return newest.values().stream().filter(Passport::votes).toList();
     }
 
-    /** A revocation beside a passport would have no effect on the new voters. */
+    /** An existing revocation would not affect the new voter set, so a revoked passport is rejected here. */
     private static void requireUnrevoked(Path file, Passport passport) throws SwarmFileException {
-        Path beside = CaRevokeCommand.answer(file);
-        if (Files.exists(beside) && SwarmFile.REVOCATION.read(beside).covers(passport)) {
+        Path revocation = CaRevokeCommand.revocationFile(file);
+        if (Files.exists(revocation) && SwarmFile.REVOCATION.read(revocation).covers(passport)) {
             throw new Failure(
                     Failure.NO,
-                    file + " is revoked by " + beside + ": leave it out, or make a new one with: murmur ca issue");
+                    file + " is revoked by " + revocation + ": leave it out, or issue a new one with: murmur ca issue");
         }
     }
 
@@ -150,13 +150,13 @@ final class CaFoundCommand implements Callable<Integer> {
                 Integer.toString(all.weight(epoch.voter(voter.key())))));
         table.print(to);
         to.println("a decision needs " + all.quorum() + " of the weight of " + all.total() + "; "
-                + borne(epoch.failuresBorne()));
-        to.println("next, where one agent of the swarm runs: murmur found " + file);
+                + tolerance(epoch.failuresBorne()));
+        to.println("next, at any one agent: murmur found " + file);
     }
 
-    private static String borne(int failures) {
+    private static String tolerance(int failures) {
         return switch (failures) {
-            case 0 -> "none of these voters may fail. Four voters of equal weight bear one failure, seven bear two";
+            case 0 -> "none of these voters may fail. Four voters of equal weight tolerate one failure, seven tolerate two";
             case 1 -> "one of these voters may fail or lie";
             default -> failures + " of these voters may fail or lie";
         };

@@ -16,36 +16,36 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "init", description = "Make the two keys of an authority.")
+@Command(name = "init", description = "Generate an authority's key pair.")
 final class CaInitCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where to write the keys (default: here).")
-    private Path folder = Path.of("");
+    @Option(names = "--out", paramLabel = "DIR", description = "Where to write the keys (default: the current directory).")
+    private Path directory = Path.of("");
 
     @Override
     public Integer call() throws SwarmFileException {
-        Path secret = folder.resolve(AuthorityKeyFile.NAME);
-        Path open = folder.resolve("authority.pub");
+        Path secret = directory.resolve(AuthorityKeyFile.NAME);
+        Path publicKey = directory.resolve("authority.pub");
         try {
-            // the open key of another authority must not lie beside this secret
-            if (Files.exists(open)) {
-                throw new FileAlreadyExistsException(open.toString());
+            // The new secret key must not end up next to the public key of another authority.
+            if (Files.exists(publicKey)) {
+                throw new FileAlreadyExistsException(publicKey.toString());
             }
             OwnerKey key = OwnerKey.generate(new SecureRandom(), new Hasher());
             SwarmFile.AUTHORITY_KEY.createSecretly(secret, key);
-            SwarmFile.AUTHORITY.create(open, key.publicKey());
+            SwarmFile.AUTHORITY.create(publicKey, key.publicKey());
         } catch (FileAlreadyExistsException e) {
             throw new Failure(
                     Failure.NO,
-                    e.getFile() + " is there already, and stays as it is. For another authority, name another folder"
+                    e.getFile() + " already exists and is left unchanged. For a second authority, choose another directory"
                             + " with --out");
         }
         PrintWriter out = spec.commandLine().getOut();
         out.println(
-                secret + "  secret: it decides who belongs to the swarm. Keep it offline, and a copy of it elsewhere.");
-        out.println(open + "  for every agent (security.authority), and for everybody who verifies decisions.");
+                secret + "  secret: it controls who belongs to the swarm. Keep it offline, with a backup elsewhere.");
+        out.println(publicKey + "  for every agent (security.authority), and for anyone who verifies decisions.");
         out.println("next: murmur ca issue *.request --voter");
         return 0;
     }

@@ -30,9 +30,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "issue",
         description =
-                "Answer requests of agents with passports, each beside its request. A new passport replaces an older one.")
+                "Issue passports. Each is written next to its request, and replaces an older one.")
 final class CaIssueCommand implements Callable<Integer> {
-    /** Longer than any machine lives, and short enough for a date with four digits. */
+    /** Outlasts any machine, and keeps the year to four digits. */
     private static final int DAYS_MAX = 36_500;
 
     @Spec
@@ -41,66 +41,67 @@ final class CaIssueCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "What agents wrote at their first start: NAME.request.")
+            description = "The NAME.request files that agents write at their first start.")
     private List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--voter",
             negatable = true,
             description =
-                    "The agents may vote, or may not (default: as in the passport that this one replaces, or not).")
+                    "Whether the agents may vote (default: as in the previous passport, or no).")
     private @Nullable Boolean voter;
 
     @Option(
             names = "--weight",
             paramLabel = "N",
-            description = "How much the vote of each counts (default: as before, or 1).")
+            description = "The weight of each agent's vote (default: as in the previous passport, or 1).")
     private @Nullable Integer weight;
 
     @Option(
             names = "--principal",
             paramLabel = "NAME",
-            description = "The person or team that answers for the agents (default: as before, or the agent's name).")
+            description = "The person or team responsible for the agents (default: as in the previous passport, or the agent's name).")
     private @Nullable String principal;
 
     @Option(
             names = "--days",
             paramLabel = "N",
-            description = "How long the passports hold (default: ${DEFAULT-VALUE}).")
+            description = "How many days the passports are valid (default: ${DEFAULT-VALUE}).")
     private int days = 30;
 
     @Mixin
     private AuthorityKeyFile key = new AuthorityKeyFile();
 
     /**
-     * A request, and where its passport goes.
+     * A verified request.
      *
-     * @param before the passport that is there already, or null
+     * @param passportFile where its passport is written
+     * @param previous the passport in that file, or null
      */
-    private record Asked(
-            Request request, Path answer, @Nullable Passport before) {}
+    private record Application(
+            Request request, Path passportFile, @Nullable Passport previous) {}
 
     @Override
     public Integer call() throws IOException {
-        check();
+        validateOptions();
         Authority authority = key.authority();
-        // all are read before any is answered, so that a wrong file leaves nothing half done
-        List<Asked> all = new ArrayList<>();
+        // Read all files first, so that a bad one leaves nothing half done.
+        List<Application> all = new ArrayList<>();
         for (Path file : files) {
-            all.add(asked(file));
+            all.add(read(file));
         }
         Table table = new Table("AGENT", "ID", "PRINCIPAL", "WEIGHT", "UNTIL", "PASSPORT");
-        for (Asked asked : all) {
-            Request request = asked.request;
-            Passport passport = authority.issue(request, principal(asked), weight(asked.before), Duration.ofDays(days));
-            SwarmFile.PASSPORT.replace(asked.answer, passport);
+        for (Application application : all) {
+            Request request = application.request;
+            Passport passport = authority.issue(request, principal(application), weight(application.previous), Duration.ofDays(days));
+            SwarmFile.PASSPORT.replace(application.passportFile, passport);
             table.row(
                     Shown.line(passport.name()),
                     Shown.id(passport.key()),
                     Shown.line(passport.principal()),
                     passport.votes() ? Integer.toString(passport.weight()) : "no vote",
                     Shown.time(passport.untilMillis()),
-                    asked.answer.toString());
+                    application.passportFile.toString());
         }
         table.print(spec.commandLine().getOut());
         spec.commandLine()
@@ -112,26 +113,26 @@ final class CaIssueCommand implements Callable<Integer> {
         return 0;
     }
 
-    private String principal(Asked asked) {
-        return principal != null ? principal : asked.before == null ? asked.request.name() : asked.before.principal();
+    private String principal(Application application) {
+        return principal != null ? principal : application.previous == null ? application.request.name() : application.previous.principal();
     }
 
-    /** A renewed passport keeps the vote of the one before, unless the user says otherwise. */
-    private int weight(@Nullable Passport before) {
-        int last = before == null ? 0 : before.weight();
+    /** A renewed passport keeps the previous weight, unless the options override it. */
+    private int weight(@Nullable Passport previous) {
+        int last = previous == null ? 0 : previous.weight();
         boolean votes = voter == null ? last > 0 : voter;
         return !votes ? 0 : weight != null ? weight : Math.max(1, last);
     }
 
-    /** Names the passports as a shell takes them: by a pattern for each folder. */
-    private static String passports(List<Asked> all) {
+    /** Returns one shell pattern for each directory with passports. */
+    private static String passports(List<Application> all) {
         return all.stream()
-                .map(asked -> asked.answer.resolveSibling("*.passport").toString())
+                .map(application -> application.passportFile.resolveSibling("*.passport").toString())
                 .distinct()
                 .collect(Collectors.joining(" "));
     }
 
-    private void check() {
+    private void validateOptions() {
         if (weight != null && !Boolean.TRUE.equals(voter)) {
             throw new ParameterException(spec.commandLine(), "--weight is the weight of a vote: add --voter");
         }
@@ -147,19 +148,19 @@ final class CaIssueCommand implements Callable<Integer> {
         }
     }
 
-    private static Asked asked(Path file) throws SwarmFileException {
+    private static Application read(Path file) throws SwarmFileException {
         Request request = SwarmFile.REQUEST.read(file);
         if (!request.isGenuine(new Hasher())) {
             throw new Failure(Failure.NO, file + " is forged: the agent with this key did not sign it");
         }
-        Path answer = file.resolveSibling(
+        Path passportFile = file.resolveSibling(
                 file.getFileName().toString().replaceFirst("\\.request(\\.txt)?$", "") + ".passport");
-        Passport before = Files.exists(answer) ? SwarmFile.PASSPORT.read(answer) : null;
-        if (before != null && !before.key().equals(request.key())) {
+        Passport previous = Files.exists(passportFile) ? SwarmFile.PASSPORT.read(passportFile) : null;
+        if (previous != null && !previous.key().equals(request.key())) {
             throw new Failure(
                     Failure.NO,
-                    answer + " is the passport of another agent, and stays as it is. Move it, or rename " + file);
+                    passportFile + " is the passport of another agent and is left unchanged. Move it, or rename " + file);
         }
-        return new Asked(request, answer, before);
+        return new Application(request, passportFile, previous);
     }
 }

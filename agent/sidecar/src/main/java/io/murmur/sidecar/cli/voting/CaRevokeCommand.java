@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "revoke",
-        description = "Revoke passports, and those that their agents had before. Each revocation is written beside its"
+        description = "Revoke passports, and all earlier ones of the same agents. Each revocation is written next to its"
                 + " passport.")
 final class CaRevokeCommand implements Callable<Integer> {
     @Spec
@@ -37,15 +37,15 @@ final class CaRevokeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Authority authority = key.authority();
-        // all are read before any is revoked, so that a wrong file leaves nothing half done
+        // Read all files first, so that a bad one leaves nothing half done.
         Map<Path, Passport> passports = new LinkedHashMap<>();
         for (Path file : files) {
             Passport passport = SwarmFile.PASSPORT.read(file);
-            // one that has ended may be revoked, too: a voter keeps its vote beyond that
+            // An expired passport can be revoked too, because a voter keeps its vote after expiry.
             if (authority.flaw(passport) == Passport.Flaw.FOREIGN) {
                 throw new Failure(Failure.NO, file + " is not signed by this authority");
             }
-            passports.put(answer(file), passport);
+            passports.put(revocationFile(file), passport);
         }
         Table table = new Table("AGENT", "ID", "PRINCIPAL", "REVOCATION");
         for (Map.Entry<Path, Passport> each : passports.entrySet()) {
@@ -60,13 +60,13 @@ final class CaRevokeCommand implements Callable<Integer> {
         table.print(spec.commandLine().getOut());
         spec.commandLine()
                 .getOut()
-                .println("next, where one agent of the swarm runs: murmur revoke "
+                .println("next, at any one agent: murmur revoke "
                         + passports.keySet().stream().map(Path::toString).collect(Collectors.joining(" ")));
         return 0;
     }
 
-    /** Returns where the revocation of a passport goes. */
-    static Path answer(Path passport) {
+    /** Returns the path of a passport's revocation. */
+    static Path revocationFile(Path passport) {
         return passport.resolveSibling(
                 passport.getFileName().toString().replaceFirst("\\.passport(\\.txt)?$", "") + ".revocation");
     }

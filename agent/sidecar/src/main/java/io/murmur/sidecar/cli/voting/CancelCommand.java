@@ -7,9 +7,9 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "cancel", description = "Take back a question that the agent asked.")
+@Command(name = "cancel", description = "Cancel a question that this agent asked.")
 public final class CancelCommand extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "ID", description = "The id of the question, or its unique beginning.")
+    @Parameters(index = "0", paramLabel = "ID", description = "The id of the question, or a unique prefix of it.")
     private String id = "";
 
     @Override
@@ -18,7 +18,7 @@ public final class CancelCommand extends ApiCommand {
                 client().delete("/v1/questions/" + Client.escaped(id), Map.of()),
                 QuestionDocument.class,
                 (question, out) -> out.println(
-                        "taken back, and soon cancelled unless a quorum has answered: " + Decided.text(question)));
+                        "withdrawn, and cancelled soon unless a quorum has answered: " + Decided.text(question)));
         return 0;
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** How people read questions, results and voters. */
+/** Formats questions, results and voter sets for the terminal. */
 final class Decided {
     private static final int ID_SHOWN = 12;
     private static final int TEXT_SHOWN_MAX = 60;
@@ -16,7 +16,7 @@ final class Decided {
 
     private Decided() {}
 
-    /** The beginning of an id, which is enough for the other commands. */
+    /** Returns a prefix of the id that the other commands accept. */
     static String shortId(QuestionDocument question) {
         return question.id().substring(0, ID_SHOWN);
     }
@@ -36,22 +36,22 @@ final class Decided {
         return question.choice() != null ? choice(question.choice()) : question.status();
     }
 
-    /** Returns the name of a choice that won, marked as a choice if it reads like the absence of one. */
+    /** Returns the name of a winning choice, quoted if it could be mistaken for a status. */
     static String choice(String name) {
         String shown = Shown.line(name);
         String word = shown.strip().toLowerCase(Locale.ROOT);
         return STATUSES.contains(word) || word.startsWith("none:") ? "the choice \"" + shown + "\"" : shown;
     }
 
-    /** A sentence about the voters, with how many of them may fail. */
+    /** Describes the voter set, and how many failures it tolerates. */
     static String words(EpochDocument epoch) {
         return epoch.voters() + (epoch.voters() == 1 ? " voter" : " voters")
                 + (epoch.isVoter() ? ", this agent is one" : "") + "; " + epoch.quorum() + " of " + epoch.weight()
                 + " votes decide, "
                 + switch (epoch.failures()) {
-                    case 0 -> "so nothing is decided if one voter fails (four voters bear one failure)";
-                    case 1 -> "also if one voter fails";
-                    default -> "also if " + epoch.failures() + " voters fail";
+                    case 0 -> "so nothing is decided if one voter fails (four voters tolerate one failure)";
+                    case 1 -> "even if one voter fails";
+                    default -> "even if " + epoch.failures() + " voters fail";
                 };
     }
 }

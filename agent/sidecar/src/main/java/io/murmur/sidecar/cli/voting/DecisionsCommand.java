@@ -20,16 +20,16 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "decisions",
-        description = "List the last results, or show the result of one question. Ends with 1 if it has none.")
+        description = "List recent results, or show the result of one question. Exits with 1 if it has none.")
 public final class DecisionsCommand extends ApiCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "ID",
-            description = "The id of the question, or its unique beginning.")
+            description = "The id of the question, or a unique prefix of it.")
     private @Nullable String id;
 
-    @Option(names = "--wait", paramLabel = "TIME", description = "Wait so long for the result, such as 30s.")
+    @Option(names = "--wait", paramLabel = "TIME", description = "How long to wait for the result, such as 30s.")
     private String wait = "0s";
 
     @Option(
@@ -47,25 +47,25 @@ public final class DecisionsCommand extends ApiCommand {
             show(client().get("/v1/questions"), QuestionsDocument.class, DecisionsCommand::print);
             return 0;
         }
-        String place = Client.escaped(id);
-        String path = "/v1/questions/" + place + "?wait=" + Client.escaped(wait);
+        String escaped = Client.escaped(id);
+        String path = "/v1/questions/" + escaped + "?wait=" + Client.escaped(wait);
         QuestionDocument question =
-                show(client().get(path, patience()), QuestionDocument.class, DecisionsCommand::print);
+                show(client().get(path, timeout()), QuestionDocument.class, DecisionsCommand::print);
         if (question.status().equals("open")) {
             return Failure.NO;
         }
         if (out != null) {
-            String answer = client().get("/v1/decisions/" + question.id() + "/certificate");
-            OutFile.write(out, Json.read(answer, CertificateDocument.class).certificate());
+            String response = client().get("/v1/decisions/" + question.id() + "/certificate");
+            OutFile.write(out, Json.read(response, CertificateDocument.class).certificate());
         }
         return 0;
     }
 
-    private Duration patience() {
+    private Duration timeout() {
         try {
             return Duration.ofNanos(ConfigDuration.parse(wait).nanos());
         } catch (IllegalArgumentException | ArithmeticException e) {
-            throw new Failure(Failure.MISUSE, "--wait must be a time such as 30s");
+            throw new Failure(Failure.MISUSE, "--wait must be a duration such as 30s");
         }
     }
 

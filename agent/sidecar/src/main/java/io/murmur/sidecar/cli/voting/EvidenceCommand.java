@@ -11,9 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "evidence", description = "Get what proves that a voter lied, for `murmur verify`.")
+@Command(name = "evidence", description = "Fetch the proof that a voter signed conflicting messages, for `murmur verify`.")
 public final class EvidenceCommand extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "VOTER", description = "The voter's name, or the beginning of its id.")
+    @Parameters(index = "0", paramLabel = "VOTER", description = "The voter's name, or a prefix of its id.")
     private String voter = "";
 
     @Option(names = "--out", paramLabel = "FILE", description = "Where to write it (default: standard output).")
@@ -21,10 +21,10 @@ public final class EvidenceCommand extends ApiCommand {
 
     @Override
     public Integer call() {
-        String answer = client().get("/v1/voters/" + Client.escaped(voter) + "/evidence");
-        String text = Json.read(answer, EvidenceDocument.class).evidence();
+        String response = client().get("/v1/voters/" + Client.escaped(voter) + "/evidence");
+        String text = Json.read(response, EvidenceDocument.class).evidence();
         if (out == null) {
-            show(answer, EvidenceDocument.class, (_, to) -> to.print(text));
+            show(response, EvidenceDocument.class, (_, to) -> to.print(text));
         } else {
             OutFile.write(out, text);
         }

@@ -8,23 +8,23 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "found", description = "Tell the swarm its voters. One agent is enough.")
+@Command(name = "found", description = "Publish a signed voter set to the swarm, through any one agent.")
 public final class FoundCommand extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "FILE", description = "What `murmur ca found` made.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "The output of `murmur ca found`.")
     private Path file = Path.of("");
 
     @Override
     public Integer call() {
-        EpochDocument named = show(
+        EpochDocument published = show(
                 client().post("/v1/epoch", content(file)),
                 EpochDocument.class,
                 (epoch, out) -> out.println(Decided.words(epoch)));
-        EpochDocument present = json()
+        EpochDocument current = json()
                 ? null
                 : Json.read(client().get("/v1/voters"), VotersDocument.class).epoch();
-        if (present != null && present.number() < named.number()) {
-            out().println("they take over once a quorum of the present voters agrees; check with `murmur voters`");
-            out().println("if the present voters have lost their quorum for good, start over with a new authority");
+        if (current != null && current.number() < published.number()) {
+            out().println("they take over once a quorum of the current voters agrees; check with `murmur voters`");
+            out().println("if the current voters have permanently lost their quorum, start over with a new authority");
         }
         return 0;
     }

@@ -25,8 +25,8 @@ public final class ProposeCommand extends ApiCommand {
             names = "--until",
             paramLabel = "TIME",
             required = true,
-            description = "When the answers are counted at the latest, such as 10m or 2027-01-31T12:00:00Z."
-                    + " A question ends after 366 days at the latest.")
+            description = "The deadline for answers, such as 10m or 2027-01-31T12:00:00Z."
+                    + " It is capped at 366 days.")
     private String until = "";
 
     @Override

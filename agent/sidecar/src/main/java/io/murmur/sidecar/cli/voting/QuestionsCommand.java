@@ -9,7 +9,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import picocli.CommandLine.Command;
 
-@Command(name = "questions", description = "List the open questions, and what the agent knows of the answers.")
+@Command(name = "questions", description = "List the open questions, with the answers that this agent has seen.")
 public final class QuestionsCommand extends ApiCommand {
     @Override
     public Integer call() {

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "verify",
         description =
-                "Check a decision, or evidence against a voter, without an agent. Success says that the voters agreed on the"
+                "Verify a decision, or evidence against a voter, without an agent. Success means that the voters agreed on the"
                         + " decision, whatever they chose; or that the voter lied.")
 public final class VerifyCommand implements Callable<Integer> {
     @Spec
@@ -45,20 +45,20 @@ public final class VerifyCommand implements Callable<Integer> {
             names = "--authority",
             paramLabel = "FILE",
             required = true,
-            description = "The public key of the swarm's authority, from somebody you trust.")
+            description = "The public key of the swarm's authority, from a source that you trust.")
     private Path authority = Path.of("");
 
     @Option(
             names = "--passport",
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Passports of voters, to show their names beside their ids.")
+            description = "Passports of voters, to show their names next to their ids.")
     private List<Path> passports = new ArrayList<>();
 
     @Option(
             names = "--voters",
             paramLabel = "FILE",
-            description = "The present voters, from `murmur voters --out` or `murmur ca found`. Refuses a decision"
+            description = "The current voters, from `murmur voters --out` or `murmur ca found`. Rejects a decision"
                     + " unless its signers have more than a third of their weight.")
     private @Nullable Path voters;
 
@@ -81,7 +81,7 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     private VerifyResult verdict(Bytes trusted, Map<Bytes, String> names) throws SwarmFileException {
-        Epoch present = voters == null ? null : present(voters, trusted);
+        Epoch current = voters == null ? null : readVoters(voters, trusted);
         Bytes encoded;
         try {
             if (SwarmFile.EVIDENCE.isIn(file)) {
@@ -90,56 +90,56 @@ public final class VerifyCommand implements Callable<Integer> {
             encoded = SwarmFile.CERTIFICATE.bytes(file);
         } catch (SwarmFileException e) {
             if (e.isDamaged()) {
-                return VerifyResult.refused(Refusal.UNREADABLE, String.valueOf(e.getMessage()));
+                return VerifyResult.rejected(Refusal.UNREADABLE, String.valueOf(e.getMessage()));
             }
             throw e;
         }
         return switch (new CertificateCheck(signatures, new Hasher()).check(encoded, trusted)) {
             case Finding.Accepted accepted
-            when present != null && !CertificateCheck.isByPresentVoters(accepted.decision(), present) ->
-                VerifyResult.refused(Refusal.FORMER_VOTERS, words(Refusal.FORMER_VOTERS));
+            when current != null && !CertificateCheck.isByPresentVoters(accepted.decision(), current) ->
+                VerifyResult.rejected(Refusal.FORMER_VOTERS, explain(Refusal.FORMER_VOTERS));
             case Finding.Accepted accepted -> VerifyResult.accepted(accepted, names);
-            case Finding.Refused(Refusal why) -> VerifyResult.refused(why, words(why));
+            case Finding.Refused(Refusal why) -> VerifyResult.rejected(why, explain(why));
         };
     }
 
-    private Epoch present(Path given, Bytes trusted) throws SwarmFileException {
+    private Epoch readVoters(Path given, Bytes trusted) throws SwarmFileException {
         EpochTrail trail = SwarmFile.FOUNDING.isIn(given)
                 ? new EpochTrail(SwarmFile.FOUNDING.read(given), List.of())
                 : SwarmFile.VOTERS.read(given);
         if (new CertificateCheck(signatures, new Hasher()).refusal(trail, trusted) != null) {
-            throw new Failure(Failure.MISUSE, given + " does not hold voters of this authority");
+            throw new Failure(Failure.MISUSE, given + " does not contain voters of this authority");
         }
         return trail.end();
     }
 
     private VerifyResult verdict(ProvenLie lie, Bytes trusted, Map<Bytes, String> names) {
         Refusal why = lie.refusal(trusted, signatures, new Hasher());
-        return why == null ? VerifyResult.accepted(lie, names) : VerifyResult.refused(why, words(why));
+        return why == null ? VerifyResult.accepted(lie, names) : VerifyResult.rejected(why, explain(why));
     }
 
-    private static String words(Refusal why) {
+    private static String explain(Refusal why) {
         return switch (why) {
-            case UNREADABLE -> "it is damaged, or of a version that this program does not know";
+            case UNREADABLE -> "it is damaged, or has an unsupported format version";
             case OTHER_AUTHORITY -> "this authority did not sign its voters";
-            case OTHER_EPOCH -> "other voters than these decided it";
+            case OTHER_EPOCH -> "a different voter set decided it";
             case FALSE_COUNT -> "the votes do not give this result";
-            case UNKNOWN_VOTER -> "somebody signed it who is no voter";
+            case UNKNOWN_VOTER -> "a non-voter signed it";
             case NO_QUORUM -> "too few voters signed it";
             case FORGED_SIGNATURE -> "a voter's signature is forged";
             case OTHER_QUESTION -> "it answers another question";
-            case FORMER_VOTERS -> "former voters signed it, and the present ones may have decided otherwise";
+            case FORMER_VOTERS -> "former voters signed it, and the current ones may have decided otherwise";
         };
     }
 
-    /** The names of voters by their public keys. */
+    /** Returns the voters' names by public key. */
     private Map<Bytes, String> names(Bytes trusted) throws SwarmFileException {
         Map<Bytes, String> names = new HashMap<>();
         for (Path each : passports) {
             Passport passport = SwarmFile.PASSPORT.read(each);
-            // an expired passport still says whose key it was
-            long then = passport.fromMillis();
-            if (passport.flaw(trusted, then, signatures, new Hasher()) != null) {
+            // An expired passport still identifies the key's owner.
+            long issuedMillis = passport.fromMillis();
+            if (passport.flaw(trusted, issuedMillis, signatures, new Hasher()) != null) {
                 throw new Failure(Failure.NO, each + " is not signed by this authority");
             }
             names.put(passport.key(), passport.name());

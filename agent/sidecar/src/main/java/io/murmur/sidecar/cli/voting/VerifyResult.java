@@ -23,35 +23,35 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code murmur verify} says of a certificate, or of evidence. Its fields are those of the JSON.
+ * The verdict of {@code murmur verify} on a certificate or on evidence. Component names are JSON fields.
  *
- * @param reason why it is refused, for programs
- * @param message why it is refused, for people
+ * @param reason the machine-readable reason for a rejection
+ * @param message the human-readable reason for a rejection
  */
 record VerifyResult(
         boolean accepted,
         @Nullable String reason,
         @Nullable String message,
-        @Nullable Agreed decision,
+        @Nullable Decision decision,
         @Nullable Liar liar) {
     /**
-     * A voter that lied.
+     * A voter that signed conflicting messages.
      *
-     * @param lie answers, proposals or votes: what it signed two of
+     * @param lie the kind of message: answers, proposals or votes
      */
     record Liar(String id, @Nullable String name, String lie) {}
 
     /**
-     * What the voters agreed on.
+     * A verified result.
      *
-     * @param id of the question
+     * @param id the question's id
      * @param outcome decided, no_quorum or cancelled
-     * @param choice what was chosen, if it was decided
-     * @param time when the voters counted, in UTC
-     * @param quorum the least weight that decides
-     * @param weight of all voters
+     * @param choice the winning choice, if the outcome is decided
+     * @param time when the answers were counted, in UTC
+     * @param quorum the minimum weight that decides
+     * @param weight the total weight of all voters
      */
-    record Agreed(
+    record Decision(
             String id,
             String question,
             String outcome,
@@ -62,7 +62,7 @@ record VerifyResult(
             List<Voter> voters) {}
 
     /**
-     * What one voter did.
+     * One voter's part in a result.
      *
      * @param answer its choice, if one was counted
      * @param signed whether it signed the result
@@ -74,7 +74,7 @@ record VerifyResult(
             @Nullable String answer,
             boolean signed) {}
 
-    static VerifyResult refused(Refusal why, String message) {
+    static VerifyResult rejected(Refusal why, String message) {
         return new VerifyResult(false, why.name().toLowerCase(Locale.ROOT), message, null, null);
     }
 
@@ -109,7 +109,7 @@ record VerifyResult(
                 true,
                 null,
                 null,
-                new Agreed(
+                new Decision(
                         result.question().hex(),
                         question.text(),
                         result.outcome().name().toLowerCase(Locale.ROOT),
@@ -125,7 +125,7 @@ record VerifyResult(
         return number == 0 ? null : question.choices().get(number - 1);
     }
 
-    /** Prints this for people. */
+    /** Prints the human-readable form. */
     void print(PrintWriter out) {
         if (liar != null) {
             String name = liar.name == null ? liar.id : Shown.line(liar.name) + " (" + liar.id + ")";
@@ -154,7 +154,7 @@ record VerifyResult(
         table.print(out);
     }
 
-    private static String result(Agreed decided) {
+    private static String result(Decision decided) {
         if (decided.choice != null) {
             return Decided.choice(decided.choice);
         }

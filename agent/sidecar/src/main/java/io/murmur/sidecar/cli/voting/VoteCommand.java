@@ -9,9 +9,9 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "vote", description = "Answer a question in the name of the agent, once and for all.")
+@Command(name = "vote", description = "Answer a question on behalf of this agent. The answer is final.")
 public final class VoteCommand extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "ID", description = "The id of the question, or its unique beginning.")
+    @Parameters(index = "0", paramLabel = "ID", description = "The id of the question, or a unique prefix of it.")
     private String id = "";
 
     @Parameters(index = "1", paramLabel = "CHOICE", description = "The name or the number of a choice.")

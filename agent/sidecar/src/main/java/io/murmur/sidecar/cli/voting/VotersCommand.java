@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "voters", description = "List the voters with their weights, and what they lost by lying.")
+@Command(name = "voters", description = "List the voters with their weights and penalties.")
 public final class VotersCommand extends ApiCommand {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Write what proves these voters, for `murmur ca checkpoint`.")
+            description = "Write the proof of this voter set, for `murmur ca checkpoint`.")
     private @Nullable Path out;
 
     @Override
@@ -54,11 +54,11 @@ public final class VotersCommand extends ApiCommand {
                     voter.honesty() + " %",
                     voter.presence() + " %",
                     vote(voter),
-                    answer(voter.reachable()));
+                    yesOrNo(voter.reachable()));
         }
         table.print(out);
         out.println(Decided.words(known.epoch()));
-        out.println("the reachable voters hold a quorum: " + answer(known.hasQuorum()));
+        out.println("the reachable voters hold a quorum: " + yesOrNo(known.hasQuorum()));
         if (!known.history().isEmpty()) {
             Table history = new Table("TIME", "VOTER", "ID", "WHAT", "STAKE");
             for (VoterChangeDocument change : known.history()) {
@@ -74,7 +74,7 @@ public final class VotersCommand extends ApiCommand {
         }
     }
 
-    private static String answer(@Nullable Boolean known) {
+    private static String yesOrNo(@Nullable Boolean known) {
         return known == null ? "unknown" : known ? "yes" : "no";
     }
 
