@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// An agent is asked through its Unix socket, so its clients still reach it while its network is cut.
+// An agent is called through its Unix socket, so its clients can reach it during a partition.
 type agent struct{ http http.Client }
 
 type found struct {
@@ -20,8 +20,8 @@ type found struct {
 	Version    int64
 }
 
-// An answer has the fields of all documents that are asked for.
-type answer struct {
+// A document has the fields of every response that the clients read.
+type document struct {
 	found
 	Committed       bool
 	Results, Keys   []found
@@ -35,48 +35,48 @@ func dial(socket string) *agent {
 	return &agent{http.Client{Timeout: 10 * time.Second, Transport: &http.Transport{DialContext: connect}}}
 }
 
-func (a *agent) ask(method, path, body, ifMatch string) (answer, outcome) {
+func (a *agent) ledger(method, path, body, ifMatch string) (document, outcome) {
 	return a.request(method, "/v1/ledger"+path, body, ifMatch)
 }
 
-func (a *agent) request(method, path, body, ifMatch string) (said answer, how outcome) {
+func (a *agent) request(method, path, body, ifMatch string) (reply document, result outcome) {
 	request := must(http.NewRequest(method, "http://localhost"+path, strings.NewReader(body)))
 	if ifMatch != "" {
 		request.Header.Set("If-Match", ifMatch)
 	}
 	response, err := a.http.Do(request)
 	if cause := new(net.OpError); errors.As(err, &cause) && cause.Op == "dial" {
-		return said, failed
+		return reply, failed
 	} else if err != nil {
-		return said, unknown
+		return reply, unknown
 	}
 	defer response.Body.Close()
 	text, err := io.ReadAll(response.Body)
-	if err != nil || response.StatusCode != http.StatusNoContent && json.Unmarshal(text, &said) != nil {
-		return said, unknown
+	if err != nil || response.StatusCode != http.StatusNoContent && json.Unmarshal(text, &reply) != nil {
+		return reply, unknown
 	}
-	switch strings.TrimPrefix(said.Type, "urn:murmur:problem:") {
+	switch strings.TrimPrefix(reply.Type, "urn:murmur:problem:") {
 	case "", "not-found":
-		if method == "POST" && said.Results != nil && !said.Committed {
-			return said, refused
+		if method == "POST" && reply.Results != nil && !reply.Committed {
+			return reply, rejected
 		}
-		return said, committed
+		return reply, committed
 	case "precondition", "held", "no-session":
-		return said, refused
+		return reply, rejected
 	case "no-quorum", "contended":
-		return said, failed
+		return reply, failed
 	case "outcome-unknown":
 	default:
 		log.Fatalf("%s %s: %s", method, path, text)
 	}
-	return said, unknown
+	return reply, unknown
 }
 
-// insist repeats a read after the faults are over.
-func insist(what string, read func() outcome) {
+// retry repeats a read until it succeeds, for up to three minutes.
+func retry(what string, read func() outcome) {
 	for end := time.Now().Add(3 * time.Minute); read() != committed; time.Sleep(100 * time.Millisecond) {
 		if time.Now().After(end) {
-			log.Fatal("no answer for three minutes after the faults: ", what)
+			log.Fatal("no response for three minutes after the faults: ", what)
 		}
 	}
 }

@@ -9,10 +9,10 @@ import (
 	"time"
 )
 
-// A backup is a read of all keys at some moment while its command ran. Its result becomes visible when it is restored.
+// A backup is a read of all keys at some instant while its command ran. Its result becomes visible when it is restored.
 type backup struct {
 	begin, end int64
-	kept       []byte // the keys that were acknowledged before it began
+	kept       []byte // the keys that were acknowledged before it started
 }
 
 // awaitEnd acknowledges the lines "backup" and "saved", which surround the command. It returns true at the line
@@ -38,7 +38,7 @@ func (b *backup) awaitRestore(input *bufio.Scanner, c *client) transaction {
 	before, token := c.seen, freshToken(c.agent)
 	fmt.Println()
 	input.Scan()
-	insist("the restored keys", func() outcome { return c.run(read(c.dice.Perm(keyCount))...) })
+	retry("the restored keys", func() outcome { return c.run(read(c.random.Perm(keyCount))...) })
 	for key, restored := range c.seen {
 		if restored.Version != 0 && restored.Version <= before[key].Version {
 			log.Fatalf("a restore has not raised the version: %v after %v", restored, before[key])
@@ -51,18 +51,18 @@ func (b *backup) awaitRestore(input *bufio.Scanner, c *client) transaction {
 		log.Fatal(err)
 	}
 	checkKept(c.agent, "kept/")
-	return transaction{c.number, slices.Clone(c.did[len(c.did)-1].steps), committed, b.begin, b.end}
+	return transaction{c.number, slices.Clone(c.performed[len(c.performed)-1].steps), committed, b.begin, b.end}
 }
 
 func freshToken(at *agent) int64 {
-	var permit answer
-	insist("a token", func() outcome {
-		opened, how := at.request("POST", "/v1/sessions?ttl=5s", "", "")
-		if how == committed {
-			permit, how = at.request("PUT", "/v1/locks/token?session="+opened.Session, "", "")
+	var permit document
+	retry("a token", func() outcome {
+		opened, result := at.request("POST", "/v1/sessions?ttl=5s", "", "")
+		if result == committed {
+			permit, result = at.request("PUT", "/v1/locks/token?session="+opened.Session, "", "")
 			at.request("DELETE", "/v1/sessions/"+opened.Session, "", "")
 		}
-		return how
+		return result
 	})
 	return permit.Token
 }

@@ -21,20 +21,20 @@ import (
 
 const (
 	deadline = "?deadline=1s"
-	// A history hides a lost write that is overwritten before anybody reads it. This file names keys that are written once.
+	// A history hides a lost write that is overwritten before it is read. This file lists keys that are written once.
 	keptFile = "acknowledged.txt"
 )
 
 var (
-	started  = time.Now()
-	answered atomic.Int64
+	started   = time.Now()
+	completed atomic.Int64
 )
 
-// awaitProgress keeps a history on a slow machine from being empty, and so from being linearizable for nothing.
+// awaitProgress ensures that a history on a slow machine is not empty, and so trivially linearizable.
 func awaitProgress() {
-	enough := answered.Load() + 50
-	insist("the clients' requests", func() outcome {
-		if answered.Load() < enough {
+	enough := completed.Load() + 50
+	retry("the clients' requests", func() outcome {
+		if completed.Load() < enough {
 			return unknown
 		}
 		return committed
@@ -44,20 +44,20 @@ func awaitProgress() {
 type client struct {
 	*agent
 	history, number, writes int
-	dice                    *rand.Rand
+	random                  *rand.Rand
 	seen                    [keyCount]found
-	did                     []transaction
+	performed               []transaction
 }
 
 func history(number int, sockets []string) map[string]int {
 	kept := must(os.OpenFile(keptFile, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600))
 	var over atomic.Bool
 	var working sync.WaitGroup
-	repeat := func(dice *rand.Rand, work func()) {
+	repeat := func(random *rand.Rand, work func()) {
 		working.Go(func() {
 			for !over.Load() {
 				work()
-				time.Sleep(time.Duration(dice.IntN(100)) * time.Millisecond)
+				time.Sleep(time.Duration(random.IntN(100)) * time.Millisecond)
 			}
 		})
 	}
@@ -66,14 +66,14 @@ func history(number int, sockets []string) map[string]int {
 	watcher := watch(sockets, prefix)
 	repeat(seeded(-1), watcher.follow)
 	for i := range 3 {
-		at, dice := dial(sockets[(number+i)%len(sockets)]), seeded(-2-i)
-		repeat(dice, func() { countUnderLock(at, dice) })
+		at, random := dial(sockets[(number+i)%len(sockets)]), seeded(-2-i)
+		repeat(random, func() { countUnderLock(at, random) })
 	}
 	clients := make([]client, 2*len(sockets))
 	for i := range clients {
 		c := &clients[i]
-		*c = client{agent: dial(sockets[i/2]), history: number, number: i, dice: seeded(i)}
-		repeat(c.dice, func() { c.act(kept) })
+		*c = client{agent: dial(sockets[i/2]), history: number, number: i, random: seeded(i)}
+		repeat(c.random, func() { c.act(kept) })
 	}
 	awaitProgress()
 	fmt.Println()
@@ -84,13 +84,13 @@ func history(number int, sockets []string) map[string]int {
 	over.Store(true)
 	working.Wait()
 	last := &clients[0]
-	insist("the last read", func() outcome {
+	retry("the last read", func() outcome {
 		last = &clients[(last.number+1)%len(clients)]
-		return last.run(read(last.dice.Perm(keyCount))...)
+		return last.run(read(last.random.Perm(keyCount))...)
 	})
 	var all []transaction
 	for _, c := range clients {
-		all = append(all, c.did...)
+		all = append(all, c.performed...)
 	}
 	checkKept(last.agent, prefix)
 	watched := watcher.finish()
@@ -98,18 +98,18 @@ func history(number int, sockets []string) map[string]int {
 		all = append(all, saved.awaitRestore(input, last))
 	}
 	slices.SortFunc(all, func(a, b transaction) int { return cmp.Compare(a.begin, b.begin) })
-	counts := judge(number, all)
+	counts := verify(number, all)
 	counts["watched"] = watched
 	counts["under a lock"], counts["fenced off"] = int(sections.Load()), int(fencedOff.Load())
 	return counts
 }
 
-func judge(number int, all []transaction) map[string]int {
+func verify(number int, all []transaction) map[string]int {
 	if verdict := check(all, time.Minute); verdict != porcupine.Ok {
 		page := fmt.Sprintf("history-%d.html", number)
 		_, search := porcupine.CheckOperationsVerbose(model, operations(all), 10*time.Second)
 		porcupine.VisualizePath(model, search, page)
-		log.Fatalf("Porcupine says %s: see %s", verdict, page)
+		log.Fatalf("Porcupine reports %s: see %s", verdict, page)
 	}
 	counts := map[string]int{"linearizable": 1}
 	for _, t := range all {
@@ -134,10 +134,10 @@ func (c *client) fresh() string {
 }
 
 func (c *client) act(kept io.Writer) {
-	keys := c.dice.Perm(keyCount)
+	keys := c.random.Perm(keyCount)
 	get := step{op: "get", key: keys[0]}
 	put := func(i int) step { return step{"put", keys[i], c.fresh()} }
-	switch n := c.dice.IntN(20); {
+	switch n := c.random.IntN(20); {
 	case n < 6:
 		c.run(get)
 	case n < 10:
@@ -154,7 +154,7 @@ func (c *client) act(kept io.Writer) {
 		c.run(steps[:3-n%2]...)
 	default:
 		key := fmt.Sprintf("kept/%d/%s", c.history, c.fresh())
-		if _, how := c.ask("PUT", "/"+key+deadline, key, ""); how == committed {
+		if _, result := c.ledger("PUT", "/"+key+deadline, key, ""); result == committed {
 			must(fmt.Fprintln(kept, key))
 		}
 	}
@@ -162,32 +162,32 @@ func (c *client) act(kept io.Writer) {
 
 func (c *client) run(steps ...step) outcome {
 	begin := int64(time.Since(started))
-	said, how := c.send(steps)
+	reply, result := c.send(steps)
 	end := int64(time.Since(started))
-	if how == committed {
-		answered.Add(1)
+	if result == committed {
+		completed.Add(1)
 	}
-	if said.Results == nil {
-		said.Results = []found{said.found}
+	if reply.Results == nil {
+		reply.Results = []found{reply.found}
 	}
 	for i, s := range steps {
-		if s.op == "get" && how == committed {
-			steps[i].value, c.seen[s.key] = said.Results[i].Value, said.Results[i]
+		if s.op == "get" && result == committed {
+			steps[i].value, c.seen[s.key] = reply.Results[i].Value, reply.Results[i]
 		}
 	}
-	c.did = append(c.did, transaction{c.number, steps, how, begin, end})
-	return how
+	c.performed = append(c.performed, transaction{c.number, steps, result, begin, end})
+	return result
 }
 
-// send takes the route that a user would. An expectation goes out as the version with which its value was read.
-func (c *client) send(steps []step) (answer, outcome) {
+// send uses the route that a user would. An expectation is sent as the version at which its value was read.
+func (c *client) send(steps []step) (document, outcome) {
 	name := func(s step) string { return fmt.Sprintf("history/%d/%d", c.history, s.key) }
 	first := steps[0]
 	switch path := "/" + name(first) + deadline; len(steps) {
 	case 1:
-		return c.ask(strings.ToUpper(first.op), path, first.value, "")
+		return c.ledger(strings.ToUpper(first.op), path, first.value, "")
 	case 2:
-		return c.ask("PUT", path, steps[1].value, fmt.Sprintf(`"%d"`, c.seen[first.key].Version))
+		return c.ledger("PUT", path, steps[1].value, fmt.Sprintf(`"%d"`, c.seen[first.key].Version))
 	}
 	var documents []map[string]any
 	for _, s := range steps {
@@ -200,16 +200,16 @@ func (c *client) send(steps []step) (answer, outcome) {
 		}
 		documents = append(documents, document)
 	}
-	return c.ask("POST", deadline, string(must(json.Marshal(map[string]any{"steps": documents}))), "")
+	return c.ledger("POST", deadline, string(must(json.Marshal(map[string]any{"steps": documents}))), "")
 }
 
 func list(at *agent, prefix string) map[string]string {
 	held := map[string]string{}
 	for after, more := "", true; more; {
-		var page answer
-		insist("the list of keys", func() (how outcome) {
-			page, how = at.ask("GET", "?limit=1000&prefix="+prefix+"&after="+url.QueryEscape(after), "", "")
-			return how
+		var page document
+		retry("the list of keys", func() (result outcome) {
+			page, result = at.ledger("GET", "?limit=1000&prefix="+prefix+"&after="+url.QueryEscape(after), "", "")
+			return result
 		})
 		for _, key := range page.Keys {
 			held[key.Key] = key.Value

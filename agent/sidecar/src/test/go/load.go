@@ -14,7 +14,7 @@ import (
 
 var value = bytes.Repeat([]byte("v"), 100)
 
-// A dialect makes the request that writes a key. etcd has two, since it turns JSON into gRPC at some cost.
+// A dialect builds the request that writes a key. etcd has two, because its JSON gateway adds overhead.
 var dialects = map[string]func(base, key string) *http.Request{
 	"murmur": func(base, key string) *http.Request {
 		return must(http.NewRequest("PUT", base+"/v1/ledger/"+key, bytes.NewReader(value)))
@@ -33,13 +33,13 @@ var dialects = map[string]func(base, key string) *http.Request{
 	},
 }
 
-// load has each client send its next write when the last one is answered. Any failed write ends the run.
+// load runs closed-loop clients, each with one write in flight. Any failed write aborts the run.
 func load(dialect, base string, clients int, duration time.Duration) map[string]int {
 	grpc := dialect == "etcd-grpc"
 	transport := &http.Transport{MaxIdleConnsPerHost: clients, Protocols: new(http.Protocols)}
 	transport.Protocols.SetHTTP1(!grpc)
 	transport.Protocols.SetUnencryptedHTTP2(grpc)
-	watchdog := time.AfterFunc(duration+time.Minute, func() { log.Fatal(dialect, " does not answer") })
+	watchdog := time.AfterFunc(duration+time.Minute, func() { log.Fatal(dialect, " does not respond") })
 	defer watchdog.Stop()
 	times := make([][]time.Duration, clients)
 	begin := time.Now()

@@ -11,33 +11,33 @@ import (
 
 var sections, fencedOff atomic.Int64
 
-// countUnderLock reads a counter and writes it back, with nothing but a lock against other writers. The same transaction
+// countUnderLock reads a counter and writes it back, protected only by a lock. The same transaction
 // adds to a second counter, so the two differ as soon as two holders overlap.
-func countUnderLock(at *agent, dice *rand.Rand) {
-	opened, how := at.request("POST", "/v1/sessions"+deadline+"&ttl=1s", "", "")
-	if how != committed {
+func countUnderLock(at *agent, random *rand.Rand) {
+	opened, result := at.request("POST", "/v1/sessions"+deadline+"&ttl=1s", "", "")
+	if result != committed {
 		return
 	}
 	defer at.request("DELETE", "/v1/sessions/"+opened.Session+deadline, "", "")
-	permit, how := at.request("PUT", "/v1/locks/counter"+deadline+"&wait=500ms&session="+opened.Session, "", "")
-	if how != committed {
+	permit, result := at.request("PUT", "/v1/locks/counter"+deadline+"&wait=500ms&session="+opened.Session, "", "")
+	if result != committed {
 		return
 	}
-	before, how := at.ask("GET", "/locked/counter"+deadline, "", "")
-	if how != committed {
+	before, result := at.ledger("GET", "/locked/counter"+deadline, "", "")
+	if result != committed {
 		return
 	}
 	var count, lastToken int64
 	fmt.Sscan(before.Value, &count, &lastToken)
-	if dice.IntN(10) == 0 {
-		time.Sleep(2 * time.Second) // The session ends meanwhile, and only the token can stop this holder.
+	if random.IntN(10) == 0 {
+		time.Sleep(2 * time.Second) // The session expires meanwhile, so only the token can stop this holder.
 	}
-	after, how := at.ask("POST", deadline, fmt.Sprintf(`{"steps": [
+	after, result := at.ledger("POST", deadline, fmt.Sprintf(`{"steps": [
 		{"op": "expect", "key": "counter", "token": %d},
 		{"op": "put", "key": "locked/counter", "value": "%d %[1]d"},
 		{"op": "add", "key": "locked/sections", "amount": 1}]}`, permit.Token, count+1), "")
-	switch how {
-	case refused:
+	switch result {
+	case rejected:
 		fencedOff.Add(1)
 	case committed:
 		sections.Add(1)

@@ -1,7 +1,7 @@
 // Command ledgerclients is the client side of the ledger's campaigns. It is in Go because Porcupine is.
 //
-//	history NUMBER SOCKET...           prints an empty line when faults may begin; checks all after its input ends
-//	                                   (backup.go has the lines that its input may hold)
+//	history NUMBER SOCKET...           prints an empty line when faults may start; checks the history at end of input
+//	                                   (backup.go describes the input lines)
 //	kept SOCKET                        checks the acknowledged writes of all histories again
 //	load DIALECT URL CLIENTS SECONDS   writes as fast as it can
 package main

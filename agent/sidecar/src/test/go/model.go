@@ -9,7 +9,7 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// The keys are one object, not one each. So a transaction that is seen in part has no linearization.
+// All keys form one object, so a partly visible transaction has no linearization.
 const keyCount = 6
 
 // A missing key is empty. No value is written twice.
@@ -26,9 +26,9 @@ type outcome string
 
 const (
 	committed outcome = "committed"
-	refused   outcome = "refused" // an expectation did not hold
-	unknown   outcome = "unknown" // it takes effect at any later time, or never
-	failed    outcome = "failed"  // it must have no effect
+	rejected  outcome = "rejected" // an expectation did not hold
+	unknown   outcome = "unknown"  // it takes effect at any later time, or never
+	failed    outcome = "failed"   // it must have no effect
 )
 
 type transaction struct {
@@ -50,7 +50,7 @@ func (t transaction) apply(before state) (legal bool, after state) {
 			return false, before
 		}
 	}
-	return t.outcome != refused, after
+	return t.outcome != rejected, after
 }
 
 func (t transaction) has(op string) bool {
@@ -76,8 +76,8 @@ func operations(history []transaction) (all []porcupine.Operation) {
 	return all
 }
 
-// Each open write doubles the search. So the first try assumes that those which nobody read never happened.
-func check(history []transaction, patience time.Duration) porcupine.CheckResult {
+// Each write with an unknown outcome doubles the search, so the first attempt assumes that unread ones never happened.
+func check(history []transaction, timeout time.Duration) porcupine.CheckResult {
 	read := map[string]bool{}
 	for _, t := range history {
 		for _, s := range t.steps {
@@ -87,10 +87,10 @@ func check(history []transaction, patience time.Duration) porcupine.CheckResult 
 	likely := slices.DeleteFunc(slices.Clone(history), func(t transaction) bool {
 		return t.outcome == unknown && !slices.ContainsFunc(t.steps, func(s step) bool { return s.op != "expect" && read[s.value] })
 	})
-	if porcupine.CheckOperationsTimeout(model, operations(likely), patience) == porcupine.Ok {
+	if porcupine.CheckOperationsTimeout(model, operations(likely), timeout) == porcupine.Ok {
 		return porcupine.Ok
 	}
-	return porcupine.CheckOperationsTimeout(model, operations(history), patience)
+	return porcupine.CheckOperationsTimeout(model, operations(history), timeout)
 }
 
 // withStaleRead returns a copy in which one read shows a value that had been overwritten before the read began.

@@ -11,23 +11,23 @@ import (
 	"time"
 )
 
-// A watcher follows keys that are written once, and goes on at another agent every second.
+// A watcher follows keys that are written once, and resumes at another agent every second.
 type watcher struct {
 	agents         []*agent
 	turn           int
 	prefix, cursor string
-	told           map[string]string
+	received       map[string]string
 }
 
 func watch(sockets []string, prefix string) *watcher {
-	w := &watcher{prefix: prefix, told: map[string]string{}}
+	w := &watcher{prefix: prefix, received: map[string]string{}}
 	for _, socket := range sockets {
 		w.agents = append(w.agents, dial(socket))
 	}
-	insist("the first cursor", func() outcome {
-		page, how := w.agents[0].ask("GET", "?prefix="+prefix, "", "")
+	retry("the first cursor", func() outcome {
+		page, result := w.agents[0].ledger("GET", "?prefix="+prefix, "", "")
 		w.cursor = page.Cursor
-		return how
+		return result
 	})
 	return w
 }
@@ -47,7 +47,7 @@ func (w *watcher) follow() {
 		if field, text, _ := strings.Cut(lines.Text(), ":"); lines.Text() != "" {
 			event[field] = strings.TrimSpace(text)
 		} else if event["event"] == "change" {
-			w.take(event["id"], event["data"])
+			w.record(event["id"], event["data"])
 			clear(event)
 		} else if event["event"] == "progress" || event["event"] == "unavailable" {
 			w.cursor = event["id"]
@@ -56,22 +56,22 @@ func (w *watcher) follow() {
 	}
 }
 
-func (w *watcher) take(cursor, data string) {
+func (w *watcher) record(cursor, data string) {
 	var change found
-	if json.Unmarshal([]byte(data), &change) != nil || w.told[change.Key] != "" {
-		log.Fatal("a watch has told a change twice, or in part: ", data)
+	if json.Unmarshal([]byte(data), &change) != nil || w.received[change.Key] != "" {
+		log.Fatal("a watch delivered a duplicate or malformed change: ", data)
 	}
-	w.cursor, w.told[change.Key] = cursor, change.Value
+	w.cursor, w.received[change.Key] = cursor, change.Value
 }
 
-// finish waits until the watch has told exactly the keys that the ledger holds.
+// finish waits until the watch has delivered exactly the keys that the ledger contains.
 func (w *watcher) finish() int {
-	insist("the watch's last changes", func() outcome {
-		if maps.Equal(w.told, list(w.agents[0], w.prefix)) {
+	retry("the watch's last changes", func() outcome {
+		if maps.Equal(w.received, list(w.agents[0], w.prefix)) {
 			return committed
 		}
 		w.follow()
 		return unknown
 	})
-	return len(w.told)
+	return len(w.received)
 }

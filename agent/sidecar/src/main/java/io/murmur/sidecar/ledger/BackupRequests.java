@@ -69,7 +69,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
     ApiResponse erase(ConfigDuration defaultDeadline) throws ApiException {
         Duration wait = request.sent(LedgerRoutes.DEADLINE) == null
                 ? Duration.ofNanos(defaultDeadline.nanos())
-                : LedgerCalls.time(request, LedgerRoutes.DEADLINE, Duration.ofMillis(1), LedgerLimits.DEADLINE_MAX);
+                : request.duration(LedgerRoutes.DEADLINE);
         List<ErasedReplicaDocument> replicas = calls.administer(admin -> admin.erase(wait)).stream()
                 .map(outcome -> new ErasedReplicaDocument(
                         outcome.shard(),

@@ -29,8 +29,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
                 host,
                 request.sent(LedgerRoutes.DEADLINE) == null
                         ? ledger
-                        : ledger.within(
-                                time(request, LedgerRoutes.DEADLINE, Duration.ofMillis(1), LedgerLimits.DEADLINE_MAX)));
+                        : ledger.within(request.duration(LedgerRoutes.DEADLINE)));
     }
 
     /** Waits for the result, and records the latency. */
@@ -96,17 +95,4 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
         return name;
     }
 
-    static Duration time(ApiRequest request, Parameter parameter, Duration min, Duration max) throws ApiException {
-        try {
-            long nanos = ConfigDuration.parse(String.valueOf(request.text(parameter)))
-                    .nanos();
-            if (nanos >= min.toNanos() && nanos <= max.toNanos()) {
-                return Duration.ofNanos(nanos);
-            }
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            // Rejected below.
-        }
-        throw new ApiException(Problem.badRequest(parameter.name() + " must be a time from "
-                + new ConfigDuration(min.toNanos()) + " to " + new ConfigDuration(max.toNanos())));
-    }
 }

@@ -19,6 +19,7 @@ import io.murmur.sidecar.ledger.LockDocuments.SessionDocument;
 import io.murmur.sidecar.ledger.LockDocuments.SessionsDocument;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param host null if this agent does not run the ledger
  */
 public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feature {
-    static final Parameter DEADLINE =
-            Parameter.query("deadline", "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`.");
+    // The duration ranges repeat LedgerLimits, which must not be loaded while the ledger is disabled.
+    static final Parameter DEADLINE = Parameter.duration("deadline", "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`.", Duration.ofMillis(1), Duration.ofMinutes(1), null);
     static final Parameter PREFIX = Parameter.query("prefix", "Only ledger keys with this prefix.");
     static final Parameter SNAPSHOT = Parameter.query(
             "snapshot",
@@ -39,12 +40,9 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
                     + " a minute.");
     static final Parameter VERSION =
             Parameter.query("version", "The version of a write to prove, even if the key has changed since.");
-    static final Parameter TTL = new Parameter(
-            "ttl",
-            false,
+    static final Parameter TTL = Parameter.duration("ttl",
             "How long the session lasts after each renewal, from `1s` to `1d`.",
-            Parameter.Text.ANY,
-            "15s");
+            Duration.ofSeconds(1), Duration.ofDays(1), "15s");
     static final Parameter SESSION =
             new Parameter("session", false, "The id of the session. Required.", Parameter.Text.REQUIRED, null);
     static final Parameter LOCK_DELAY = Parameter.flag(

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles one request for a session or a lock. */
 record LockRequests(LedgerCalls calls, ApiRequest request) {
-    private static final Duration WAIT_MAX = Duration.ofHours(1);
+    
 
     ApiResponse sessions() throws ApiException {
         return ApiResponse.json(
@@ -34,7 +34,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
     }
 
     ApiResponse open(String owner) throws ApiException {
-        Duration ttl = LedgerCalls.time(request, LedgerRoutes.TTL, LedgerLimits.TTL_MIN, LedgerLimits.TTL_MAX);
+        Duration ttl = request.duration(LedgerRoutes.TTL);
         boolean lockDelay = Boolean.parseBoolean(request.choice(LedgerRoutes.LOCK_DELAY));
         long session = calls.ask(ledger -> ledger.openSession(ttl, lockDelay));
         return ApiResponse.json(200, SessionDocument.of(new LedgerSession(session, owner, ttl)));
@@ -68,7 +68,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
         String name = LedgerCalls.name(request);
         long session = session(request.sent(LedgerRoutes.SESSION));
         int permits = request.number(LedgerRoutes.PERMITS);
-        Duration wait = LedgerCalls.time(request, Parameter.WAIT, Duration.ZERO, WAIT_MAX);
+        Duration wait = request.duration(Parameter.WAIT);
         if (Documents.text(request.body()) == null) {
             throw new ApiException(Problem.badRequest("the value of a lock must be UTF-8"));
         }

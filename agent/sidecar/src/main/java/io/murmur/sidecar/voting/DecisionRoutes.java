@@ -66,7 +66,7 @@ public record DecisionRoutes(QuestionRequests questions, Voters voters, Revocati
                 Route.get(
                                 "/v1/questions/{question}",
                                 request -> ApiResponse.json(
-                                        200, questions.read(id(request), String.valueOf(request.text(WAIT)))))
+                                        200, questions.read(id(request), request.duration(WAIT))))
                         .does("Shows a question, and its result if it has one.")
                         .takes(WAIT)
                         .tells(QuestionDocument.class)

@@ -33,6 +33,7 @@ import io.murmur.sidecar.voting.QuestionFinder.Closed;
 import io.murmur.sidecar.voting.QuestionFinder.Finding;
 import io.murmur.sidecar.voting.QuestionFinder.Open;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the requests that ask, read, answer and cancel questions. */
 final class QuestionRequests {
-    private static final ConfigDuration WAIT_MAX = ConfigDuration.parse("1h");
+    
 
     private final Node node;
     private final Entries entries;
@@ -61,19 +62,18 @@ final class QuestionRequests {
     }
 
     /** Returns a question, after waiting up to {@code wait} for its result. */
-    QuestionDocument read(String id, String wait) throws ApiException {
+    QuestionDocument read(String id, Duration wait) throws ApiException {
         needs.authority();
-        long nanosMax = span("wait", wait, WAIT_MAX).nanos();
-        if (nanosMax > 0) {
-            await(id, nanosMax);
+        if (wait.isPositive()) {
+            await(id, wait.toNanos());
         }
         DecisionView view = node.decisions().view();
         return QuestionFinder.describe(view, find(view, id));
     }
 
-    private void await(String id, long nanosMax) throws ApiException {
+    private void await(String id, long timeoutNanos) throws ApiException {
         try {
-            Object _ = node.decisions().await(view -> closed(view, id), nanosMax);
+            Object _ = node.decisions().await(view -> closed(view, id), timeoutNanos);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the server is stopping"));
@@ -248,10 +248,7 @@ final class QuestionRequests {
         if (asked == null) {
             throw new ApiException(Problem.notFound("this agent does not know the text of the question"));
         }
-        EpochTrail trail = view.trail(closed.certificate().block().epoch());
-        if (trail == null) {
-            throw new ApiException(Problem.notFound("this agent has not yet received the history of the voter set"));
-        }
+        EpochTrail trail = VotingNeeds.requireTrail(view, closed.certificate().block().epoch());
         DecisionProof proof =
                 new DecisionProof(trail, asked.key(), asked.question().encode(), closed.certificate());
         return new CertificateDocument(SwarmFile.CERTIFICATE.text(proof));
@@ -280,15 +277,4 @@ final class QuestionRequests {
         };
     }
 
-    static ConfigDuration span(String name, String text, ConfigDuration most) throws ApiException {
-        try {
-            ConfigDuration span = ConfigDuration.parse(text);
-            if (span.nanos() <= most.nanos()) {
-                return span;
-            }
-        } catch (IllegalArgumentException | ArithmeticException e) {
-            // Rejected below.
-        }
-        throw new ApiException(Problem.badRequest(name + " must be a time such as 500ms, up to " + most));
-    }
 }

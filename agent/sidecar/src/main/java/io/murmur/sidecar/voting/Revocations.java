@@ -26,13 +26,10 @@ import java.nio.charset.StandardCharsets;
 /** Verifies and publishes revocations. */
 record Revocations(Node node, Entries entries) {
     RevocationDocument publish(byte[] body, Creation creation) throws ApiException {
-        new VotingNeeds(node).authority();
+        VotingNeeds needs = new VotingNeeds(node);
+        needs.authority();
         Revocation revocation = read(body);
-        Bytes authority = AuthorityKey.read(node.config().security().authority());
-        if (!revocation.isBy(authority, new VoteSignatures(), new Hasher())) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.FORGED, "its signature does not match this agent's security.authority"));
-        }
+        needs.requireSigned(authority -> revocation.isBy(authority, new VoteSignatures(), new Hasher()));
         byte[] key = Passports.key(node.publicKey(), revocation, new Hasher());
         if (!isPublished(key, revocation)) {
             var _ = entries.put(key, revocation.encode().toArray(), Scope.SWARM, Condition.NONE, creation);

@@ -56,10 +56,7 @@ final class Voters {
     TrailDocument trail() throws ApiException {
         needs.voters();
         DecisionView view = node.decisions().view();
-        EpochTrail trail = view.trail(view.epochs().lastKey());
-        if (trail == null) {
-            throw new ApiException(Problem.notFound("this agent has not yet received the history of the voter set"));
-        }
+        EpochTrail trail = VotingNeeds.requireTrail(view, view.epochs().lastKey());
         return new TrailDocument(SwarmFile.VOTERS.text(trail));
     }
 
@@ -83,11 +80,7 @@ final class Voters {
     EpochDocument found(byte[] body, Creation creation) throws ApiException {
         needs.authority();
         SignedEpoch founding = founding(body);
-        Bytes authority = AuthorityKey.read(node.config().security().authority());
-        if (!founding.isBy(authority, new VoteSignatures(), new Hasher())) {
-            throw new ApiException(Problem.of(
-                    ProblemKind.FORGED, "its signature does not match this agent's security.authority"));
-        }
+        needs.requireSigned(authority -> founding.isBy(authority, new VoteSignatures(), new Hasher()));
         Epoch epoch = founding.epoch();
         DecisionView view = node.decisions().view();
         Epoch named = view.named();

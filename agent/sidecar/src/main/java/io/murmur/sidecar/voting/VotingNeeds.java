@@ -1,9 +1,14 @@
 package io.murmur.sidecar.voting;
 
+import io.murmur.hierarchical.voting.chain.DecisionView;
+import io.murmur.hierarchical.voting.proof.EpochTrail;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.authority.AuthorityKey;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.node.Node;
+import java.util.function.Predicate;
 
 /** The preconditions of the voting requests. */
 record VotingNeeds(Node node) {
@@ -22,5 +27,20 @@ record VotingNeeds(Node node) {
             throw new ApiException(Problem.of(
                     ProblemKind.NO_VOTERS, "sign a voter set with `murmur ca found`, and publish it with `murmur found`"));
         }
+    }
+
+    /** Rejects the request unless {@code isSignedBy} accepts the public key of the configured authority. */
+    void requireSigned(Predicate<Bytes> isSignedBy) throws ApiException {
+        if (!isSignedBy.test(AuthorityKey.read(node.config().security().authority()))) {
+            throw new ApiException(Problem.of( ProblemKind.FORGED, "its signature does not match this agent's security.authority")); }
+    }
+
+    /** Returns the trail that leads to an epoch. Rejects the request if this agent lacks a part of it. */
+    static EpochTrail requireTrail(DecisionView view, int epoch) throws ApiException {
+        EpochTrail trail = view.trail(epoch);
+        if (trail == null) {
+            throw new ApiException(Problem.notFound("this agent has not yet received the history of the voter set"));
+        }
+        return trail;
     }
 }

@@ -27,7 +27,7 @@ class ArmourTest {
     }
 
     @Test
-    void givesBackBytesOfAnyLength() throws SwarmFileException {
+    void roundTripsContentOfAnyLength() throws SwarmFileException {
         for (int length = 0; length < 200; length++) {
             Bytes bytes = random(length);
             assertEquals(bytes, Armour.read("THING", ascii(Armour.write("THING", bytes))));
@@ -42,7 +42,7 @@ class ArmourTest {
         return Arguments.of(how, change.apply(TEXT).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What editors, mail programs and shells make of such a text. */
+    /** The ways in which editors, mail programs and shells alter the text. */
     static Stream<Arguments> files() {
         return Stream.of(
                 saved("Windows", text -> text.replace("\n", "\r\n")),
@@ -63,12 +63,12 @@ class ArmourTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("files")
-    void readsWhatPeopleSave(String how, byte[] file) throws SwarmFileException {
+    void toleratesChangesByEditorsAndMailPrograms(String how, byte[] file) throws SwarmFileException {
         assertEquals(CONTENT, Armour.read("THING", file), how);
     }
 
     @Test
-    void noticesEveryChangedCharacter() {
+    void detectsEveryChangedCharacter() {
         byte[] good = ascii(TEXT);
         int first = TEXT.indexOf('\n') + 1;
         int last = TEXT.lastIndexOf("\n-----END");
@@ -82,7 +82,7 @@ class ArmourTest {
     }
 
     @Test
-    void noticesEveryMissingCharacter() {
+    void detectsEveryMissingCharacter() {
         for (int at = TEXT.indexOf('\n') + 1; at < TEXT.lastIndexOf("\n-----END"); at++) {
             if (TEXT.charAt(at) != '\n') {
                 assertTrue(failure(ascii(TEXT.substring(0, at) + TEXT.substring(at + 1)))
@@ -96,19 +96,19 @@ class ArmourTest {
     }
 
     @Test
-    void saysWhatIsWrong() {
+    void reportsWhyAFileIsUnreadable() {
         assertEquals(
-                "is cut off: its last lines are missing",
+                "is truncated: its last lines are missing",
                 failure(Arrays.copyOf(ascii(TEXT), TEXT.length() / 2)).getMessage());
         assertEquals(
-                "holds a murmur other thing, not a murmur thing",
+                "contains a murmur other thing, not a murmur thing",
                 failure(ascii(Armour.write("OTHER THING", CONTENT))).getMessage());
-        assertEquals("holds no murmur thing", failure(new byte[0]).getMessage());
+        assertEquals("contains no murmur thing", failure(new byte[0]).getMessage());
         ByteArrayOutputStream two = new ByteArrayOutputStream();
         two.writeBytes(ascii(TEXT));
         two.writeBytes(ascii(TEXT));
         assertEquals(
-                "holds more than one murmur thing: give each its own file",
+                "contains more than one murmur thing: give each its own file",
                 failure(two.toByteArray()).getMessage());
     }
 }

@@ -25,15 +25,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A checker that follows docs/internals/protocol/certificates.md agrees with Murmur's, on the page's example and on others. */
+/**
+ * A verifier written from docs/internals/protocol/certificates.md agrees with Murmur's, on the page's example and on
+ * random certificates.
+ */
 class CertificatePageTest {
-    private final StrangersChecker stranger = new StrangersChecker();
+    private final StrangersChecker independent = new StrangersChecker();
     private final String page = Files.readString(Page.root().resolve("docs/internals/protocol/certificates.md"));
     private final String example = page.substring(page.indexOf("## Example"));
 
     CertificatePageTest() throws IOException {}
 
-    private static @Nullable String murmurSays(byte[] record, byte[] authority) {
+    private static @Nullable String murmurVerdict(byte[] record, byte[] authority) {
         Finding finding =
                 new CertificateCheck(new VoteSignatures(), new Hasher()).check(Bytes.of(record), Bytes.of(authority));
         if (!(finding instanceof Finding.Accepted accepted)) {
@@ -48,9 +51,9 @@ class CertificatePageTest {
     void theExampleIsAcceptedWithTheValuesThatThePageGives() {
         byte[] record = StrangersChecker.unwrap(example, "CERTIFICATE");
         byte[] authority = StrangersChecker.unwrap(example, "AUTHORITY PUBLIC KEY");
-        assertEquals("roll out v2: accept", stranger.check(record, authority));
-        assertEquals("roll out v2: accept", murmurSays(record, authority));
-        stranger.values.forEach((name, value) ->
+        assertEquals("roll out v2: accept", independent.check(record, authority));
+        assertEquals("roll out v2: accept", murmurVerdict(record, authority));
+        independent.values.forEach((name, value) ->
                 assertTrue(example.contains("| " + name + " | `" + value + "` |"), name + " is " + value));
     }
 
@@ -75,13 +78,13 @@ class CertificatePageTest {
     }
 
     @Test
-    void noByteOfTheExampleCanChange() {
+    void changingAnyByteOfTheExampleInvalidatesIt() {
         byte[] record = StrangersChecker.unwrap(example, "CERTIFICATE");
         byte[] authority = StrangersChecker.unwrap(example, "AUTHORITY PUBLIC KEY");
         for (int at = 0; at < record.length; at++) {
             byte[] changed = record.clone();
             changed[at] ^= (byte) (1 << (at % 8));
-            assertNull(stranger.check(changed, authority), "byte " + at);
+            assertNull(independent.check(changed, authority), "byte " + at);
         }
     }
 
@@ -103,13 +106,13 @@ class CertificatePageTest {
                     .encode()
                     .toArray();
 
-            String verdict = stranger.check(record, signed.authority().toArray());
-            assertEquals(murmurSays(record, signed.authority().toArray()), verdict, "seed " + seed);
+            String verdict = independent.check(record, signed.authority().toArray());
+            assertEquals(murmurVerdict(record, signed.authority().toArray()), verdict, "seed " + seed);
             String weights = last.voters().stream()
                     .map(voter -> String.valueOf(voter.weight()))
                     .collect(Collectors.joining(", "));
-            assertEquals(weights, stranger.values.get("weights"), "seed " + seed);
-            assertEquals(String.valueOf(last.voterSet().quorum()), stranger.values.get("quorum"), "seed " + seed);
+            assertEquals(weights, independent.values.get("weights"), "seed " + seed);
+            assertEquals(String.valueOf(last.voterSet().quorum()), independent.values.get("quorum"), "seed " + seed);
             accepted += verdict == null ? 0 : 1;
         }
         assertTrue(accepted > seeds / 5 && accepted < seeds * 9 / 10, accepted + " were accepted");

@@ -39,7 +39,7 @@ class OwnPassportTest {
     private OwnPassport own = new OwnPassport(file, authority.publicKey(), self.publicKey(), troubles, clock);
 
     @BeforeEach
-    void nameTheFile() {
+    void createTracker() {
         file = folder.resolve("ada.passport");
         own = new OwnPassport(file, authority.publicKey(), self.publicKey(), troubles, clock);
     }
@@ -58,12 +58,12 @@ class OwnPassportTest {
     }
 
     @Test
-    void anAgentTakesItsPassportWheneverTheFileComes() throws IOException {
+    void loadsThePassportWhenTheFileAppearsOrChanges() throws IOException {
         assertNull(own.look());
-        assertEquals("", trouble(), "it may be on its way");
+        assertEquals("", trouble(), "the first poll reports nothing");
         assertNull(own.look());
         assertEquals(
-                "there is no file " + file + "; put there what `murmur ca issue` makes of this agent's request",
+                "there is no file " + file + "; run `murmur ca issue` on this agent's request, and install the passport there",
                 trouble());
         assertEquals(0, own.secondsLeft());
 
@@ -79,7 +79,7 @@ class OwnPassportTest {
     }
 
     @Test
-    void aFileThatIsStillBeingCopiedIsNoTrouble() throws IOException {
+    void aPartlyCopiedFileIsNotReported() throws IOException {
         String text = SwarmFile.PASSPORT.text(issue(authority, self));
         for (int length = 0; length < text.length(); length += 20) {
             Files.writeString(file, text.substring(0, length));
@@ -92,7 +92,7 @@ class OwnPassportTest {
     }
 
     @Test
-    void aFileWithAFaultDoesNotEndThePassportFromBefore() throws IOException {
+    void anInvalidFileDoesNotInvalidateThePreviousPassport() throws IOException {
         Passport good = put(issue(authority, self));
         assertEquals(good, own.look());
         try (Lines lines = new Lines(Troubles.class)) {
@@ -101,20 +101,20 @@ class OwnPassportTest {
             for (int i = 0; i < 9; i++) {
                 assertEquals(good, own.look());
             }
-            String reason = file + " is cut off: its last lines are missing; put there what `murmur ca issue` makes of"
-                    + " this agent's request. Its passport from before holds until 2027-01-31T00:00:00Z";
+            String reason = file + " is truncated: its last lines are missing; run `murmur ca issue` on this"
+                    + " agent's request, and install the passport there. The previous passport is valid until 2027-01-31T00:00:00Z";
             assertEquals(reason, trouble());
             assertTrue(troubles.ready());
             assertEquals(List.of("WARNING " + reason), lines.seen());
         }
         now = now.plus(MONTH);
-        assertNull(own.look(), "it ends in its time");
+        assertNull(own.look(), "it still expires");
     }
 
     @Test
-    void eachFaultIsToldOnce() throws IOException {
-        try (Lines begun = new Lines(Troubles.class);
-                Lines further = new Lines(OwnPassport.class)) {
+    void eachErrorIsLoggedOnce() throws IOException {
+        try (Lines troubleLog = new Lines(Troubles.class);
+                Lines passportLog = new Lines(OwnPassport.class)) {
             put(issue(self, self));
             assertNull(own.look());
             assertTrue(trouble().startsWith(file + " is not signed by the key in security.authority;"), trouble());
@@ -123,28 +123,28 @@ class OwnPassportTest {
             assertNull(own.look());
             String ids = "is for agent %016x, and this one is %016x;".formatted(authority.id(), self.id());
             assertTrue(trouble().contains(ids), trouble());
-            assertEquals(1, begun.seen().size());
-            assertEquals(List.of("WARNING " + trouble()), further.seen());
+            assertEquals(1, troubleLog.seen().size());
+            assertEquals(List.of("WARNING " + trouble()), passportLog.seen());
         }
     }
 
     @Test
-    void aPassportHoldsInItsTimeOnly() throws IOException {
+    void aPassportCountsOnlyDuringItsValidityPeriod() throws IOException {
         Passport passport = put(issue(authority, self));
         now = now.minus(Duration.ofDays(1));
         assertNull(own.look());
-        assertTrue(trouble().contains(" holds from 2026-12-31T23:00:00Z on only, by the clock of"), trouble());
+        assertTrue(trouble().contains(" is not valid before 2026-12-31T23:00:00Z, according"), trouble());
         now = now.plus(Duration.ofDays(1));
         assertEquals(passport, own.look());
         assertEquals("", trouble());
         now = now.plus(MONTH);
         assertNull(own.look());
-        assertTrue(trouble().contains(" ended at 2027-01-31T00:00:00Z;"), trouble());
+        assertTrue(trouble().contains(" expired at 2027-01-31T00:00:00Z;"), trouble());
         assertEquals(0, own.secondsLeft());
     }
 
     @Test
-    void theLastWeekBringsAReminderADay() throws IOException {
+    void warnsOnceADayInTheLastWeekBeforeExpiry() throws IOException {
         put(issue(authority, self));
         own.look();
         try (Lines lines = new Lines(OwnPassport.class)) {
@@ -158,7 +158,7 @@ class OwnPassportTest {
             }
             assertEquals(2, lines.seen().size());
             assertTrue(
-                    lines.seen().getFirst().startsWith("WARNING the agent's passport ends at 2027-01-31T00:00:00Z: "),
+                    lines.seen().getFirst().startsWith("WARNING the agent's passport expires at 2027-01-31T00:00:00Z: "),
                     lines.seen().toString());
         }
     }

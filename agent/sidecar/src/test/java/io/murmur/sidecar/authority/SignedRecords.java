@@ -30,7 +30,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes certificates with Murmur's own classes and real signatures. */
+/** Builds certificates with Murmur's own classes and real signatures. */
 final class SignedRecords {
     static final String QUESTION = "roll out v2";
 
@@ -68,7 +68,7 @@ final class SignedRecords {
         return Objects.requireNonNull(Epoch.read(unweighted.encode(), hasher));
     }
 
-    /** Returns the link in which all voters of an epoch name the next one. */
+    /** Returns a link to {@code next} that all voters of {@code before} have signed. */
     EpochTrail.Link link(Epoch before, Epoch next) {
         BitSet heard = new BitSet();
         heard.set(voters.size() - 1);

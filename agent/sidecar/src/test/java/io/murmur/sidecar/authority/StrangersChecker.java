@@ -25,12 +25,15 @@ import org.bouncycastle.crypto.digests.Blake3Digest;
 import org.bouncycastle.crypto.params.Blake3Parameters;
 import org.jspecify.annotations.Nullable;
 
-/** Checks certificates as docs/internals/protocol/certificates.md describes it. It uses no code of Murmur, so the page has to be complete. */
+/**
+ * Verifies certificates as docs/internals/protocol/certificates.md specifies. It shares no code with Murmur, which
+ * shows that the page is complete.
+ */
 final class StrangersChecker {
     private static final HexFormat HEX = HexFormat.of();
     private static final String X509_PREFIX = "302a300506032b6570032100";
 
-    /** What the last check computed, by the names in the page's example. */
+    /** The intermediate values of the last check, by their names in the page's example. */
     final Map<String, String> values = new LinkedHashMap<>();
 
     private record Voter(String key, int principal, long stake, long honesty, long presence, boolean isActive) {}
@@ -44,7 +47,7 @@ final class StrangersChecker {
 
     private static final class Invalid extends RuntimeException {}
 
-    /** Returns the bytes between the lines with a title, without their checksum. */
+    /** Returns the content of an armoured block, without its checksum. */
     static byte[] unwrap(String text, String title) {
         String begin = "-----BEGIN MURMUR " + title + "-----";
         int start = text.indexOf(begin) + begin.length();
@@ -57,7 +60,7 @@ final class StrangersChecker {
         return content;
     }
 
-    /** Returns the question and its result in words; null if the record proves nothing. */
+    /** Returns the question and its result as text, or null if the certificate is invalid. */
     @Nullable
     String check(byte[] record, byte[] authority) {
         try {

@@ -38,7 +38,7 @@ class BackupCommandsIT {
     private Path folder = Path.of("");
 
     @Test
-    void aBackupAndAListAreOfOneMomentAndADamagedFileChangesNothing() throws Exception {
+    void backupsAndListsAreConsistentAndADamagedFileRestoresNothing() throws Exception {
         int keys = 1200;
         Path file = folder.resolve("ledger.backup");
         try (LocalLedger agents = start("old", "ada")) {
@@ -75,7 +75,7 @@ class BackupCommandsIT {
     }
 
     @Test
-    void recoverSaysWhatMayBeLostAndGivesUpAShardOnlyIfToldTo() throws Exception {
+    void recoverReportsPossibleLossAndSkipsAShardOnlyIfAllowed() throws Exception {
         String file = folder.resolve("recovered").toString();
         String from = "--from=" + folder.resolve("old/ada");
         try (LocalLedger agents = start("old", "ada")) {
@@ -96,7 +96,7 @@ class BackupCommandsIT {
         assertTrue(report.contains("shard 2: no usable copy") && !report.contains("300 keys"), report);
     }
 
-    /** The commands are processes whose heap is smaller than the file. */
+    /** The commands run as processes whose heap is smaller than the backup. */
     @Test
     @Tag("campaign")
     void manyKeysAreBackedUpAndRestoredDuringTransfers() throws Exception {
@@ -142,13 +142,13 @@ class BackupCommandsIT {
         command.add("--api=127.0.0.1:"
                 + requireNonNull(agents.agent("ada").api()).bound().getPort());
         long transferred = transfers.committed.get();
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertEquals(0, process.waitFor(), output);
         System.out.printf(
-                "%s: %d ms with a heap of 16 MiB, beside %d transfers%n",
-                words[0], (System.nanoTime() - began) / 1_000_000, transfers.committed.get() - transferred);
+                "%s: %d ms with a heap of 16 MiB, during %d transfers%n",
+                words[0], (System.nanoTime() - startNanos) / 1_000_000, transfers.committed.get() - transferred);
     }
 
     private LocalLedger start(String name, String... founders) throws Exception {
@@ -164,7 +164,7 @@ class BackupCommandsIT {
         return requireNonNull(agents.agent("ada").ledger()).ledger().within(LedgerLimits.DEADLINE_MAX);
     }
 
-    /** The names are long, because the values must be numbers. */
+    /** The keys are long to give the backup its size, because the values must be numbers. */
     private static String account(int number) {
         return "account/%0200d".formatted(number);
     }
@@ -199,7 +199,7 @@ class BackupCommandsIT {
         assertTrue(ran.err().contains(words), ran::toString);
     }
 
-    /** Clients that move money between random accounts. They go on through the refusals during a restore. */
+    /** Clients that move money between random accounts. They keep retrying while a restore rejects them. */
     private static final class Transfers implements AutoCloseable {
         private final AtomicLong committed = new AtomicLong();
         private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();

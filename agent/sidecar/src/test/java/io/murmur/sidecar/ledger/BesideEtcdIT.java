@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures one durable shard of three agents beside three members of etcd, on one disk. The same clients write 100 bytes to
- * each leader in turn. It fails if a write fails; the figures are printed, not judged.
+ * Compares one durable shard of three agents with three etcd members on the same disk. The same clients write 100-byte
+ * values to each leader in turn. The test fails if a write fails; the figures are only printed.
  */
 @Tag("campaign")
 class BesideEtcdIT {
@@ -35,12 +35,12 @@ class BesideEtcdIT {
     private static final int ROUNDS = Integer.getInteger("ledger.rounds", 3);
     private static final int SECONDS = 3;
 
-    private final List<String> places =
+    private final List<String> addresses =
             Ports.free(12).stream().map(port -> "127.0.0.1:" + port).toList();
-    private final List<String> agents = places.subList(0, 3);
-    private final List<String> apis = places.subList(3, 6);
-    private final List<String> peers = places.subList(6, 9);
-    private final List<String> members = places.subList(9, 12);
+    private final List<String> agents = addresses.subList(0, 3);
+    private final List<String> apis = addresses.subList(3, 6);
+    private final List<String> peers = addresses.subList(6, 9);
+    private final List<String> members = addresses.subList(9, 12);
     private final List<Program> programs = new ArrayList<>();
 
     @TempDir
@@ -54,7 +54,7 @@ class BesideEtcdIT {
     }
 
     @Test
-    void bothTakeEveryWrite() throws Exception {
+    void bothAcceptEveryWrite() throws Exception {
         String etcd = Program.onThePath("etcd");
         GoClients clients = GoClients.build(folder);
         String key = Keyring.generate(new SecureRandom());
@@ -69,7 +69,7 @@ class BesideEtcdIT {
                                         .code()
                                 == 0);
         programs.getLast().awaitAnswer(URI.create("http://" + members.getLast() + "/health"));
-        // The compilers of three agents need minutes of two cores. These lines show what an agent does until then.
+        // Three JIT compilers on two cores need minutes to warm up. These runs show the performance until then.
         for (int count : List.of(64, 8, 512, 8, 1, 64)) {
             load(clients, "murmur", count, Math.max(1, WARM_SECONDS / 6));
         }
@@ -111,7 +111,7 @@ class BesideEtcdIT {
         throw new AssertionError("etcd has no leader");
     }
 
-    /** Starts an agent with the compilers, collector and heap that the launcher gives it. */
+    /** Starts an agent with the JIT, collector and heap settings that the launcher uses. */
     private Program agent(int number, String key) throws IOException {
         String name = NAMES.get(number);
         List<String> command = new ArrayList<>(ProcessSwarm.command());

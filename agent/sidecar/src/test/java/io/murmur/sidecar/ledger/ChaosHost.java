@@ -19,11 +19,13 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An agent with a network namespace, a small disk and a wall clock of its own. Nothing of the machine's network or clock changes. */
+/**
+ * An agent with its own network namespace, small disk and wall clock. The machine's network and clock are not affected.
+ */
 final class ChaosHost implements AutoCloseable {
     static final List<String> NAMES = List.of("ada", "ben", "cleo", "dan", "eve");
 
-    /** The namespace with the bridge between the hosts. */
+    /** The namespace of the bridge that connects the hosts. */
     static final String HUB = "murmur-" + ProcessHandle.current().pid();
 
     private static final int PAGE_BYTES = 4096;
@@ -57,7 +59,7 @@ final class ChaosHost implements AutoCloseable {
                 "0",
                 "NO_FAKE_STAT",
                 "1"));
-        // snapshots and replacements come early, so that short faults meet them
+        // Snapshots and replacements happen early, so that short faults overlap them.
         Files.writeString(folder.resolve(name + ".yaml"), """
                 agent: {name: %s, bind: "%s:17946", join: ["%s:17946", "%s:17946"]}
                 api: {enabled: false, socket: "%s"}
@@ -118,9 +120,9 @@ final class ChaosHost implements AutoCloseable {
     }
 
     /** Flips a bit, zeroes a page, truncates or deletes one file of a replica. The agent must be stopped. */
-    void damage(Random dice) throws IOException {
+    void damage(Random random) throws IOException {
         // Small files would otherwise get most of the damage.
-        String prefix = dice.nextBoolean() ? "log_" : "";
+        String prefix = random.nextBoolean() ? "log_" : "";
         List<Path> files;
         try (Stream<Path> all = Files.walk(disk.resolve("data/ledger/shards"))) {
             files = all.filter(
@@ -131,20 +133,20 @@ final class ChaosHost implements AutoCloseable {
                     .toList();
         }
         if (files.isEmpty()) {
-            damage(dice); // a replica has no log right after it has installed a snapshot
+            damage(random); // A replica has no log right after it has installed a snapshot.
             return;
         }
-        Path file = files.get(dice.nextInt(files.size()));
+        Path file = files.get(random.nextInt(files.size()));
         byte[] bytes = Files.readAllBytes(file);
         int used = bytes.length;
         while (used > 1 && bytes[used - 1] == 0) {
-            used--; // an open segment ends in preallocated zeros
+            used--; // An open segment ends in preallocated zeros.
         }
-        int at = dice.nextInt(used);
-        int kind = dice.nextInt(4);
+        int at = random.nextInt(used);
+        int kind = random.nextInt(4);
         System.out.println("damage of kind " + kind + " at byte " + at + " of " + file);
         switch (kind) {
-            case 0 -> bytes[at] ^= (byte) (1 << dice.nextInt(8));
+            case 0 -> bytes[at] ^= (byte) (1 << random.nextInt(8));
             case 1 ->
                 Arrays.fill(bytes, at & -PAGE_BYTES, Math.min(bytes.length, (at & -PAGE_BYTES) + PAGE_BYTES), (byte) 0);
             case 2 -> bytes = Arrays.copyOf(bytes, at);
@@ -160,22 +162,22 @@ final class ChaosHost implements AutoCloseable {
         GoClients.run("kill", "-" + signal, Long.toString(agent().pid()));
     }
 
-    /** Drops all that comes from another host. */
-    void ignore(ChaosHost other) throws IOException {
+    /** Drops all packets from another host. */
+    void dropFrom(ChaosHost other) throws IOException {
         ip("netns exec " + namespace
                 + " nft add table ip cut ; add chain ip cut heard { type filter hook input priority 0 ; } ;"
                 + " add rule ip cut heard ip saddr " + address(other.name) + " drop");
     }
 
-    /** Breaks the host's TCP connections at random moments, until the result is closed. */
+    /** Resets the host's TCP connections at random, until the result is closed. */
     AutoCloseable resetConnections() throws IOException {
         ip("netns exec " + namespace
                 + " nft add table ip broken ; add chain ip broken heard { type filter hook input priority 0 ; } ;"
                 + " add rule ip broken heard ip protocol tcp numgen random mod 20 == 0 reject with tcp reset");
-        return this::hearAll;
+        return this::clearFirewall;
     }
 
-    void hearAll() throws IOException {
+    void clearFirewall() throws IOException {
         ip("netns exec " + namespace + " nft flush ruleset");
     }
 

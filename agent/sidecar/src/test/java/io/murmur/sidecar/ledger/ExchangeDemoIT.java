@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 class ExchangeDemoIT {
     @Test
     void theBooksBalanceAlthoughLeadersAreStopped() {
-        String told = LocalLedger.Ran.of("demo", "exchange").done();
-        System.out.println(told);
+        String output = LocalLedger.Ran.of("demo", "exchange").done();
+        System.out.println(output);
 
-        assertTrue(told.contains("is stopped") && told.contains("the books balance"), told);
+        assertTrue(output.contains("is stopped") && output.contains("the books balance"), output);
     }
 }

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The clients and the checker of the campaigns, built from {@code src/test/go} into a folder. */
+/** The campaigns' clients and history checker, built from {@code src/test/go} into a directory. */
 record GoClients(Path folder) {
-    /** Builds them, after their own tests have shown that the checker refuses wrong histories. */
+    /** Builds them, after their own tests have shown that the checker rejects invalid histories. */
     static GoClients build(Path folder) throws Exception {
         String go = Program.onThePath("go");
         run(go, "-C", "src/test/go", "test", ".");
@@ -42,15 +42,15 @@ record GoClients(Path folder) {
                 .start();
     }
 
-    /** Tells clients to finish, and returns what they have counted. */
+    /** Closes the clients' input, which stops them, and returns their counts. */
     static JsonNode report(Process clients) throws IOException {
         return new ObjectMapper().readTree(output(clients));
     }
 
     private static String output(Process process) throws IOException {
         process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.onExit().join().exitValue(), said);
-        return said;
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.onExit().join().exitValue(), output);
+        return output;
     }
 }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The routes of the ledger, at one agent of a tree. Every answer is held against the API's description. */
+/** The ledger's routes at one agent of a tree. Every response is validated against the OpenAPI document. */
 @Timeout(120)
 public class LedgerApiIT {
     @TempDir
@@ -49,7 +49,7 @@ public class LedgerApiIT {
     private static LocalLedger swarm;
     private static Requests api;
 
-    /** A user's state machine, which answers with the command before. */
+    /** A custom state machine that returns the previous command. */
     public static final class Echo implements LedgerMachine {
         @Override
         public String name() {
@@ -89,9 +89,9 @@ public class LedgerApiIT {
         swarm.close();
     }
 
-    private static <T> T read(HttpResponse<String> answer, Class<T> type) {
-        assertEquals(200, answer.statusCode(), answer.body());
-        return Json.read(answer.body(), type);
+    private static <T> T read(HttpResponse<String> response, Class<T> type) {
+        assertEquals(200, response.statusCode(), response.body());
+        return Json.read(response.body(), type);
     }
 
     private static HttpResponse<String> post(String path, String body) throws Exception {
@@ -124,7 +124,7 @@ public class LedgerApiIT {
     }
 
     @Test
-    void aTransactionIsWholeOrNothingAndIsRecorded() throws Exception {
+    void aTransactionIsAtomicAndAudited() throws Exception {
         String writes = "{'op':'add','key':'n','amount':2},{'op':'call','machine':'echo','key':'p','value':'hi'}";
         assertEquals(
                 2,
@@ -139,7 +139,7 @@ public class LedgerApiIT {
     }
 
     @Test
-    void aWatchGoesOnWhereAListEnded() throws Exception {
+    void aWatchResumesFromTheCursorOfAList() throws Exception {
         api.put("/v1/ledger/w/1", "one");
         api.put("/v1/ledger/w/2", "two");
         LedgerKeysDocument page = read(api.get("/v1/ledger?prefix=w/&limit=1"), LedgerKeysDocument.class);
@@ -157,16 +157,16 @@ public class LedgerApiIT {
     void aSemaphoreAdmitsItsPermitsAndFencesAFormerHolder() throws Exception {
         String first = session();
         String third = session();
-        String take = "/v1/locks/pool?permits=2&session=";
-        long token = read(api.put(take + first, "me"), PermitDocument.class).token();
-        assertEquals(200, api.put(take + session(), "").statusCode());
-        assertProblem(409, api.put(take + third, ""));
+        String acquire = "/v1/locks/pool?permits=2&session=";
+        long token = read(api.put(acquire + first, "me"), PermitDocument.class).token();
+        assertEquals(200, api.put(acquire + session(), "").statusCode());
+        assertProblem(409, api.put(acquire + third, ""));
         String fenced = "{'op':'expect','key':'pool','token':" + token + "},{'op':'put','key':'f','value':''}";
         assertTrue(transact(fenced).committed());
 
         assertEquals(204, api.delete("/v1/sessions/" + first).statusCode());
         assertProblem(404, api.put("/v1/sessions/" + first, ""));
-        assertTrue(read(api.put(take + third + "&wait=1m", ""), PermitDocument.class)
+        assertTrue(read(api.put(acquire + third + "&wait=1m", ""), PermitDocument.class)
                         .token()
                 > token);
         assertFalse(transact(fenced).committed());
@@ -201,7 +201,7 @@ public class LedgerApiIT {
     }
 
     @Test
-    void manyRootsTakeFewGossipedEntries() throws Exception {
+    void proofsUseABoundedNumberOfGossipedEntries() throws Exception {
         for (int i = 0; i < 12; i++) {
             api.put("/v1/ledger/proved" + i, "value");
             assertEquals(
@@ -220,7 +220,7 @@ public class LedgerApiIT {
     }
 
     @Test
-    void readingNeedsTheRoleReadBackupsAdminAndAllElseWrite() {
+    void readsNeedTheReadRoleBackupsAdminAndTheRestWrite() {
         for (Route route : new LedgerRoutes(swarm.agent("ada").node(), null).routes()) {
             AccessRole usual = route.method().equals("GET") ? AccessRole.READ : AccessRole.WRITE;
             boolean administers = route.path().matches("/v1/ledger-(backups|restores|erasures).*");
@@ -229,7 +229,7 @@ public class LedgerApiIT {
     }
 
     @Test
-    void badInputIsRefusedWithAReason() throws Exception {
+    void invalidInputIsRejectedWith400() throws Exception {
         for (String body : List.of(
                 "",
                 "null",

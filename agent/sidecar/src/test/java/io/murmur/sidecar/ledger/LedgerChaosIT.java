@@ -37,28 +37,27 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Five real agents suffer faults while ten clients work, and Porcupine checks each history. The agents live on between
- * histories, so later ones meet what earlier faults have left. Every fifth history has a backup, which is restored at its
- * end. Processes of {@code murmur lock} compete throughout. A failure leaves the logs and the history in the folder.
+ * Injects faults into five real agents while ten clients run, and checks each history with Porcupine. The agents keep
+ * their state, so later histories inherit the effects of earlier faults. Every fifth history takes a backup and
+ * restores it at the end. {@code murmur lock} processes compete throughout. After a failure, the logs and the history
+ * remain in the directory.
  */
 @Tag("campaign")
 class LedgerChaosIT {
     private static final int HISTORIES = Integer.getInteger("ledger.histories", 100);
-    private static final Path FAKETIME =
-            Path.of(System.getProperty("faketime", "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"));
-    private static final List<Harm> HARMS = Stream.of(Harm.values())
-            .filter(harm -> harm.name().matches(System.getProperty("ledger.harms", ".*")))
+    private static final List<Fault> FAULTS = Stream.of(Fault.values())
+            .filter(fault -> fault.name().matches(System.getProperty("ledger.harms", ".*")))
             .toList();
 
-    private final Random dice = new Random(Long.getLong("ledger.seed", 1));
-    private final List<ChaosHost> hosts = new ArrayList<>();
-    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private final Random random = new Random(Long.getLong("ledger.seed", 1));
+    private final ChaosCluster cluster = new ChaosCluster();
+    private List<ChaosHost> hosts = List.of();
     private final Map<String, Integer> counts = new TreeMap<>();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder = Path.of("");
 
-    private enum Harm {
+    private enum Fault {
         DAMAGE,
         CRASH,
         PAUSE,
@@ -69,39 +68,27 @@ class LedgerChaosIT {
     }
 
     @BeforeEach
-    void build() throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "skipped: namespaces need root");
-        assumeTrue(Files.exists(FAKETIME), "skipped: there is no " + FAKETIME + "; -Dfaketime names libfaketime");
-        List.of("ip", "nft", "go", "flock").forEach(Program::onThePath);
-        ChaosHost.ip("netns add " + ChaosHost.HUB);
-        parts.push(() -> ChaosHost.ip("netns delete " + ChaosHost.HUB));
-        ChaosHost.ip("-n " + ChaosHost.HUB + " link add name hub up type bridge");
-        String key = Keyring.generate(new SecureRandom());
-        for (String name : ChaosHost.NAMES) {
-            ChaosHost host = new ChaosHost(folder, name, key, FAKETIME);
-            parts.push(host);
-            hosts.add(host);
-            host.build();
-            host.start();
-        }
+    void start() throws IOException {
+        List.of("go", "flock").forEach(Program::onThePath);
+        hosts = cluster.start(folder);
     }
 
     @AfterEach
-    void tearDown() {
-        assertAll(parts.stream().map(part -> part::close));
+    void stop() {
+        cluster.close();
     }
 
     @Test
     void everyHistoryIsLinearizableAndNoAcknowledgedWriteIsLost() throws Exception {
         GoClients clients = GoClients.build(folder);
-        awaitWell(hosts);
+        awaitHealthy(hosts);
         try (LockContenders locks = new LockContenders(folder)) {
             for (int number = 0; number < HISTORIES; number++) {
-                long began = System.nanoTime();
+                long startNanos = System.nanoTime();
                 locks.refill(hosts);
                 history(clients, locks, number);
                 counts.put("lock commands", locks.check());
-                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+                long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
                 System.out.println("history " + number + " took " + millis + " ms in " + folder + ": " + counts);
             }
         }
@@ -111,20 +98,20 @@ class LedgerChaosIT {
         for (ChaosHost host : hosts) {
             host.start();
         }
-        awaitWell(hosts);
+        awaitHealthy(hosts);
         count(GoClients.report(clients.start(List.of("kept", hosts.getFirst().socket()))));
         countLines("has moved from", "has received a snapshot", "left open", "No space left");
         System.out.println("after all five were killed: " + counts);
         assertEquals(HISTORIES, counts.get("linearizable"));
-        assertTrue(counts.getOrDefault("falsified: Illegal", 0) > HISTORIES / 2, "the histories say too little");
+        assertTrue(counts.getOrDefault("falsified: Illegal", 0) > HISTORIES / 2, "too few histories can reveal a stale read");
         assertEquals(0, counts.getOrDefault("falsified: Ok", 0), "the checker accepts a stale read");
-        assertTrue(counts.getOrDefault("under a lock", 0) > HISTORIES, "the lock is hardly taken");
+        assertTrue(counts.getOrDefault("under a lock", 0) > HISTORIES, "the lock is rarely acquired");
         assertTrue(
                 counts.getOrDefault("lock commands", 0) >= HISTORIES / 3, "too few commands have run under the lock");
     }
 
-    private void awaitWell(List<ChaosHost> asked) throws Exception {
-        for (ChaosHost host : asked) {
+    private void awaitHealthy(List<ChaosHost> expected) throws Exception {
+        for (ChaosHost host : expected) {
             host.agent()
                     .awaitNone(
                             host.name() + " has no trouble",
@@ -149,41 +136,41 @@ class LedgerChaosIT {
             List<ChaosHost> victims = List.of(order.getFirst(), second);
             order.removeAll(victims);
             FutureTask<Boolean> saved = new FutureTask<>(() -> number % 5 == 1 && backUp(working, order.getFirst()));
-            suffer(working, HARMS.get(number % HARMS.size()), victims, saved);
+            runFaults(working, FAULTS.get(number % FAULTS.size()), victims, saved);
             locks.release();
             if (saved.get()) {
                 exchange(working, "restore");
-                awaitWell(hosts);
+                awaitHealthy(hosts);
                 order.getFirst().ledger("restore", backup(), "--replace").done();
                 counts.merge("restores", 1, Integer::sum);
             }
             count(GoClients.report(working));
-            awaitWell(victims);
+            awaitHealthy(victims);
         } finally {
             working.destroyForcibly();
         }
     }
 
     /**
-     * One fault meets a leader. In half of the histories a second one meets the agent of the lock's holder, or another agent,
-     * which may cost the quorum. Only one replica is damaged at a time.
+     * The first fault hits a leader. In half of the histories a second one hits the lock holder's agent, or another
+     * agent, which may cost the quorum. Only one replica is damaged at a time.
      */
-    private void suffer(Process working, Harm first, List<ChaosHost> victims, Runnable meanwhile) throws Exception {
-        List<AutoCloseable> cures = new ArrayList<>();
-        cures.add(inflict(first, victims.getFirst()));
+    private void runFaults(Process working, Fault first, List<ChaosHost> victims, Runnable meanwhile) throws Exception {
+        List<AutoCloseable> repairs = new ArrayList<>();
+        repairs.add(inject(first, victims.getFirst()));
         Thread.startVirtualThread(meanwhile);
-        work(working, dice.nextInt(1_000));
-        Harm second = HARMS.get(dice.nextInt(HARMS.size()));
-        if (dice.nextBoolean() && second != Harm.DAMAGE) {
-            cures.add(inflict(second, victims.getLast()));
+        work(working, random.nextInt(1_000));
+        Fault second = FAULTS.get(random.nextInt(FAULTS.size()));
+        if (random.nextBoolean() && second != Fault.DAMAGE) {
+            repairs.add(inject(second, victims.getLast()));
         }
         work(working, 2_000);
-        for (AutoCloseable cure : cures) {
-            cure.close();
+        for (AutoCloseable repair : repairs) {
+            repair.close();
         }
     }
 
-    /** Takes a backup while the clients work. Faults may make attempts fail. */
+    /** Takes a backup while the clients run, retrying attempts that faults make fail. */
     private boolean backUp(Process working, ChaosHost host) throws Exception {
         Files.deleteIfExists(Path.of(backup()));
         host.agent().awaitNone("a backup succeeds", () -> {
@@ -208,9 +195,9 @@ class LedgerChaosIT {
     private List<ChaosHost> leaderFirst() {
         List<ShardDocument> shards = Json.read(hosts.getFirst().status().out(), LedgerStatusDocument.class)
                 .shards();
-        String leader = shards.get(dice.nextInt(shards.size())).leader();
+        String leader = shards.get(random.nextInt(shards.size())).leader();
         List<ChaosHost> order = new ArrayList<>(hosts);
-        Collections.shuffle(order, dice);
+        Collections.shuffle(order, random);
         order.sort(Comparator.comparing(host -> !host.name().equals(leader)));
         return order;
     }
@@ -219,13 +206,13 @@ class LedgerChaosIT {
         clients.waitFor(millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Begins a fault, and returns what ends it. */
-    private AutoCloseable inflict(Harm harm, ChaosHost victim) throws Exception {
-        counts.merge(harm.name(), 1, Integer::sum);
-        return switch (harm) {
+    /** Injects a fault, and returns the action that repairs it. */
+    private AutoCloseable inject(Fault fault, ChaosHost victim) throws Exception {
+        counts.merge(fault.name(), 1, Integer::sum);
+        return switch (fault) {
             case DAMAGE -> {
                 victim.agent().kill();
-                victim.damage(dice);
+                victim.damage(random);
                 victim.start();
                 yield () -> {};
             }
@@ -237,34 +224,34 @@ class LedgerChaosIT {
                 victim.signal("STOP");
                 yield () -> victim.signal("CONT");
             }
-            case CUT -> cut(victim);
+            case CUT -> partition(victim);
             case RESET -> victim.resetConnections();
             case FULL_DISK -> {
                 victim.fillDisk();
                 yield victim::freeDisk;
             }
             case CLOCK_STEP -> {
-                victim.stepClock((dice.nextBoolean() ? 1 : -1) * (dice.nextBoolean() ? 5 : 3_600));
+                victim.stepClock((random.nextBoolean() ? 1 : -1) * (random.nextBoolean() ? 5 : 3_600));
                 yield () -> victim.stepClock(0);
             }
         };
     }
 
-    /** Cuts a host from all others, or from two of them. Half of the cuts are in one direction only. */
-    private AutoCloseable cut(ChaosHost victim) throws IOException {
+    /** Partitions a host from all others, or from two of them. Half of the partitions are one-way. */
+    private AutoCloseable partition(ChaosHost victim) throws IOException {
         List<ChaosHost> others = new ArrayList<>(hosts);
         others.remove(victim);
-        Collections.shuffle(others, dice);
-        boolean mutual = dice.nextBoolean();
-        for (ChaosHost other : others.subList(0, dice.nextInt(3) == 0 ? 2 : others.size())) {
-            victim.ignore(other);
+        Collections.shuffle(others, random);
+        boolean mutual = random.nextBoolean();
+        for (ChaosHost other : others.subList(0, random.nextInt(3) == 0 ? 2 : others.size())) {
+            victim.dropFrom(other);
             if (mutual) {
-                other.ignore(victim);
+                other.dropFrom(victim);
             }
         }
         return () -> {
             for (ChaosHost host : hosts) {
-                host.hearAll();
+                host.clearFirewall();
             }
         };
     }
@@ -274,7 +261,7 @@ class LedgerChaosIT {
                 .forEach(field -> counts.merge(field.getKey(), field.getValue().asInt(), Integer::sum));
     }
 
-    /** Counts lines of the logs that show what the faults have caused. */
+    /** Counts the log lines that show the effects of the faults. */
     private void countLines(String... phrases) throws IOException {
         for (ChaosHost host : hosts) {
             for (String phrase : phrases) {

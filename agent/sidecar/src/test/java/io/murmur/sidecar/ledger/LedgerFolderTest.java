@@ -15,7 +15,7 @@ class LedgerFolderTest {
     private static final String FILE = "ledger: {bind: '127.0.0.1:17948'}";
 
     @Test
-    void theLedgerNeedsADataDirectoryThatItsFileNeedNotName(@TempDir Path folder) throws Exception {
+    void theLedgerNeedsADataDirectoryWhichMayComeFromTheEnvironment(@TempDir Path folder) throws Exception {
         Preflight.check(ConfigReader.read("murmur.yaml", FILE, Map.of("MURMUR_STORE_DATA_DIR", folder.toString())));
 
         Config without = ConfigReader.read("murmur.yaml", FILE, Map.of());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.ledger.api.Ledger;
 import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Ports;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -20,25 +21,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The ledger in swarms that are laid out otherwise than three agents in one group. */
+/** The ledger in a tree, and over IPv6. */
 @Tag("campaign")
 @Timeout(300)
 class LedgerLayoutsIT {
     @Test
-    void fiveReplicasInATreeOutliveAllAgentsOfAGroup(@TempDir Path folder) throws Exception {
+    void fiveReplicasInATreeSurviveTheLossOfAGroup(@TempDir Path folder) throws Exception {
         List<String> names = new ArrayList<>(List.of("a", "b", "c", "d", "e"));
         try (LocalLedger swarm = new LocalLedger(folder, names.toArray(String[]::new))) {
             for (String name : names) {
                 swarm.start(name, Map.of("swarm.topology", "hierarchical", "tree.groupMax", "4", "tree.groupMin", "2"));
             }
             swarm.awaitLeaders();
-            List<String> pair = List.of();
-            while (pair.size() != 2 && !Thread.currentThread().isInterrupted()) {
-                LockSupport.parkNanos(50_000_000);
-                pair = names.stream()
-                        .filter(name -> swarm.agent(name).node().view().roster().live() == 2)
-                        .toList();
-            }
+            List<String> pair = new ArrayList<>();
+            Eventually.until(() -> {
+ pair.clear();
+ names.stream().filter(name -> swarm.agent(name).node().view().roster().live() == 2).forEach(pair::add);
+ return pair.size() == 2;
+ });
             Ledger doomed =
                     requireNonNull(swarm.agent(pair.getFirst()).ledger()).ledger();
             long session = doomed.openSession(Duration.ofHours(1)).join();
@@ -49,7 +49,7 @@ class LedgerLayoutsIT {
                     1,
                     swarm.at(names.getFirst(), "lock --wait=40s chief", "--", "true")
                             .code(),
-                    "a live holder keeps its lock for longer than a card lasts");
+                    "a live holder keeps its lock for longer than the TTL of a member record");
 
             pair.forEach(swarm::stop);
             swarm.awaitLeaders();

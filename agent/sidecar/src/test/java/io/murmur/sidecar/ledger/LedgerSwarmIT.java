@@ -38,7 +38,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three agents found a ledger by gossip, and are used by the commands. */
+/** Three agents found a ledger by gossip, and the test uses it through the command line. */
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LedgerSwarmIT {
@@ -80,7 +80,7 @@ class LedgerSwarmIT {
     }
 
     @Test
-    void whatOneAgentAcknowledgesTheNextOneReads() {
+    void anAcknowledgedWriteIsVisibleAtEveryAgent() {
         String cursor = Json.read(swarm.at("ada", "ledger list --json").done(), LedgerKeysDocument.class)
                 .cursor();
         swarm.at("ada", "ledger put colour red --if-version=0").done();
@@ -99,9 +99,9 @@ class LedgerSwarmIT {
     }
 
     @Test
-    void commandsUnderALockRunOneAfterTheOtherWithRisingTokens() throws Exception {
+    void lockedCommandsRunSeriallyWithIncreasingTokens() throws Exception {
         Path tokens = Files.createFile(folder.resolve("tokens"));
-        // the file comes as @FILE, which must reach the command unread
+        // The path is passed as @FILE, which picocli must not expand.
         String script = "f=${0#@}; mkdir $f.in && echo $MURMUR_LOCK_TOKEN >>$f && sleep 0.1 && rmdir $f.in && exit 7";
         NAMES.stream()
                 .map(name -> lock(name, "--ttl=5m job", script, "@" + tokens))
@@ -109,6 +109,7 @@ class LedgerSwarmIT {
                 .forEach(run -> assertEquals(7, run.join().code(), run.join().err()));
 
         List<Long> seen = Files.readAllLines(tokens).stream().map(Long::valueOf).toList();
+        assertEquals(NAMES.size(), seen.size());
         assertEquals(List.copyOf(new TreeSet<>(seen)), seen);
         assertEquals(1, swarm.at("ada", "ledger holders job").code());
     }
@@ -120,7 +121,7 @@ class LedgerSwarmIT {
     }
 
     @Test
-    void aStrangerVerifiesAProofAndNoChangedOne() throws Exception {
+    void aProofVerifiesOfflineUnlessItIsAltered() throws Exception {
         swarm.at("ada", "ledger put price ten").done();
         String proof = swarm.at("ben", "ledger proof price").done();
         String signers = NAMES.stream()
@@ -167,17 +168,17 @@ class LedgerSwarmIT {
     }
 
     @Test
-    void theAgentsTellEveryMetricOfTheLedgersDashboard() throws Exception {
-        Set<String> untold = new TreeSet<>();
+    void theAgentsExportEveryMetricOfTheLedgerDashboard() throws Exception {
+        Set<String> missing = new TreeSet<>();
         Dashboards.panels().stream()
                 .filter(panel -> panel.title().startsWith("Murmur / Ledger"))
-                .forEach(panel -> untold.addAll(panel.metrics()));
-        assertTrue(untold.size() > 10);
+                .forEach(panel -> missing.addAll(panel.metrics()));
+        assertTrue(missing.size() > 10);
         for (int port : METRICS) {
-            String told = Observed.get(URI.create("http://127.0.0.1:" + port + "/metrics"), "text/plain");
-            untold.removeIf(metric -> told.contains("\n" + metric + "{"));
+            String scraped = Observed.get(URI.create("http://127.0.0.1:" + port + "/metrics"), "text/plain");
+            missing.removeIf(metric -> scraped.contains("\n" + metric + "{"));
         }
-        assertEquals(Set.of(), untold);
+        assertEquals(Set.of(), missing);
     }
 
     @Test
@@ -200,13 +201,13 @@ class LedgerSwarmIT {
 
     private static Stream<Told> spans(String name) {
         return receiver.spans().stream()
-                .filter(told ->
-                        told.trace().equals(TRACE) && told.span().getName().equals(name));
+                .filter(exported ->
+                        exported.trace().equals(TRACE) && exported.span().getName().equals(name));
     }
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void aDeadAgentLosesItsLocksAndAMinorityAnswersNothing() throws Exception {
+    void aDeadAgentLosesItsLocksAndAMinorityServesNoReads() throws Exception {
         Path pid = folder.resolve("pid");
         CompletableFuture<Ran> holder = lock("cleo", "--ttl=15s chief", "echo $$ >$0; exec sleep 170", pid.toString());
         receiver.await("the command runs", () -> pid.toFile().length() > 0);
@@ -221,7 +222,7 @@ class LedgerSwarmIT {
         swarm.stop("ben");
         Sidecar alone = swarm.agent("ada");
         receiver.await(
-                "its health says so",
+                "its health reports the lost leader",
                 () -> alone.node().troubles().reason(Trouble.LEDGER).contains("no leader"));
         try (HttpClient http = HttpClient.newHttpClient()) {
             assertEquals(

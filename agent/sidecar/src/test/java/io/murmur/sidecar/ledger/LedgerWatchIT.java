@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Watches that see no changes, because there are none or because their agent is cut off. */
+/** Watches that receive no changes, because there are none or because their agent is partitioned. */
 @Timeout(120)
 class LedgerWatchIT {
     private static final String WATCH = "/v1/ledger-watch?prefix=quiet";
@@ -91,7 +91,7 @@ class LedgerWatchIT {
                 Events.Event last = events.next();
                 assertEquals("unavailable", last.name());
                 assertEquals(cursor, last.id());
-                assertThrows(AssertionError.class, events::next, "the stream goes on");
+                assertThrows(AssertionError.class, events::next, "the stream is still open");
             }
             assertEquals(3, command.join());
             assertTrue(err.toString().contains("cut off") && err.toString().contains(cursor), err.toString());

@@ -8,7 +8,9 @@ import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Ports;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -23,15 +25,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 
-/** Agents with a ledger of three shards, in this process. Every founder holds every shard. */
+/** In-process agents with a ledger of three shards. Every founder has a replica of every shard. */
 public final class LocalLedger implements AutoCloseable {
-    private final Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
+    private final TestSwarm swarm = new TestSwarm();
     private final Map<String, Sidecar> running = new ConcurrentHashMap<>();
     private final Path folder;
     private final List<String> names;
     private final List<Integer> ports;
 
-    /** What a command did. */
+    /** The exit code and output of a command. */
     public record Ran(int code, String out, String err) {
         public static Ran of(String... words) {
             StringWriter out = new StringWriter();
@@ -40,7 +42,7 @@ public final class LocalLedger implements AutoCloseable {
             return new Ran(code, out.toString().strip(), err.toString());
         }
 
-        /** Returns the output of a command that must have succeeded. */
+        /** Asserts that the command succeeded, and returns its output. */
         public String done() {
             assertEquals(0, code, out + err);
             return out;
@@ -53,7 +55,7 @@ public final class LocalLedger implements AutoCloseable {
         this.ports = Ports.free(founders.length);
     }
 
-    /** Starts a founder, with further settings by their keys. */
+    /** Starts a founder. {@code settings} maps configuration keys to additional values. */
     public Sidecar start(String name, Map<String, String> settings) throws Exception {
         int port = ports.get(names.indexOf(name));
         String yaml = """
@@ -71,7 +73,7 @@ public final class LocalLedger implements AutoCloseable {
                         names.size());
         Map<String, String> variables = new HashMap<>();
         settings.forEach((key, value) -> variables.put(ConfigReader.variable(key), value));
-        running.put(name, Sidecar.start(ConfigReader.read("ledger.yaml", yaml, variables), keyring, "test", List.of()));
+        running.put(name, swarm.start(ConfigReader.read("ledger.yaml", yaml, variables)));
         return agent(name);
     }
 
@@ -79,18 +81,16 @@ public final class LocalLedger implements AutoCloseable {
         return Objects.requireNonNull(running.get(name));
     }
 
-    /** Waits until every shard answers at every agent. */
+    /** Waits until every agent can read from every shard. */
     public void awaitLeaders() {
         for (Sidecar agent : running.values()) {
             Ledger ledger = Objects.requireNonNull(agent.ledger()).ledger();
-            for (int i = 0; i < 3_000 && ledger.status().ledger().isEmpty(); i++) {
-                LockSupport.parkNanos(20_000_000);
-            }
+            Eventually.until(() -> !ledger.status().ledger().isEmpty());
             ledger.within(LedgerLimits.DEADLINE_MAX).list("", "", 1).join();
         }
     }
 
-    /** Runs a command against an agent. The words of {@code command} are split at blanks. */
+    /** Runs a command against an agent. {@code command} is split at spaces; {@code more} is passed unchanged. */
     public Ran at(String name, String command, String... more) {
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
         words.add("--api=127.0.0.1:"
@@ -100,13 +100,13 @@ public final class LocalLedger implements AutoCloseable {
     }
 
     public void stop(String name) {
-        Objects.requireNonNull(running.remove(name)).close();
+        swarm.stop(Objects.requireNonNull(running.remove(name)));
     }
 
     @Override
     public void close() {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            running.values().forEach(agent -> threads.execute(agent::close));
+            running.values().forEach(agent -> threads.execute(() -> swarm.stop(agent)));
         }
     }
 }

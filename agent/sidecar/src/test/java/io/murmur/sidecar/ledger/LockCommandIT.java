@@ -59,7 +59,7 @@ class LockCommandIT {
     }
 
     @AfterEach
-    void killWhatIsLeft() {
+    void killRemainingProcesses() {
         started.forEach(Process::destroyForcibly);
     }
 
@@ -85,7 +85,7 @@ class LockCommandIT {
                         "ledger sessions --end="
                                 + lock("revoked").holders().getFirst().session())
                 .done();
-        swarm.stop("cleo"); // for good: the other tests use ada and ben
+        swarm.stop("cleo"); // Never restarted, so the other tests use ada and ben.
 
         successors.forEach(successor -> successor.join().done());
         signal(frozenHolder, "CONT");
@@ -117,7 +117,7 @@ class LockCommandIT {
         assertEquals(List.of(), lock("signals").holders());
     }
 
-    /** A signal that the test's own caller ignores, as nohup does, stays ignored in all its descendants. */
+    /** A signal that the test's parent ignores, as under nohup, stays ignored in all its descendants. */
     private static boolean isIgnoredHere(String name) throws Exception {
         return new ProcessBuilder("sh", "-c", "trap 'exit 1' " + name + "; kill -" + name + " $$; exit 0")
                         .start()
@@ -164,7 +164,7 @@ class LockCommandIT {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX) // the options of script differ elsewhere
+    @EnabledOnOs(OS.LINUX) // The options of script(1) differ on other systems.
     void theCommandReadsTheTerminalAndCanBeSuspended() throws Exception {
         String command = murmur(
                         "lock",
@@ -177,7 +177,7 @@ class LockCommandIT {
                 .stream()
                 .map(word -> "'" + word + "'")
                 .collect(Collectors.joining(" "));
-        // The subshell stands for a script, which must stop with its job and get the terminal back.
+        // The subshell represents a script, which must be suspended with its job and regain the terminal.
         Path session = Files.writeString(
                 own.resolve("session"),
                 "set -m\n(" + command + "; read a; echo then $a)\necho suspended\nfg >/dev/null\n");

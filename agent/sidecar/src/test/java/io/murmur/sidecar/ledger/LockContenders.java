@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Two processes of {@code murmur lock} at a time, which compete for one lock. A lock of the kernel shows if both run. */
+/** Keeps two {@code murmur lock} processes competing for one lock. A file lock (flock) detects any overlap. */
 final class LockContenders implements AutoCloseable {
-    /** Runs until its input ends, and needs a moment to stop after a signal. */
+    /** Runs until its input is closed, and takes a short time to stop after a signal. */
     private static final String COMMAND = """
             exec 9>>exclusive
             flock -n 9 || echo "$MURMUR_LOCK_TOKEN" >>overlaps
@@ -35,7 +35,7 @@ final class LockContenders implements AutoCloseable {
         Files.createFile(folder.resolve("runs"));
     }
 
-    /** Replaces the processes that have ended. Successive ones use different agents. */
+    /** Replaces the processes that have exited, rotating through the agents. */
     void refill(List<ChaosHost> hosts) throws IOException {
         running.values().removeIf(contender -> !contender.process.isAlive());
         while (running.size() < 2) {
@@ -59,7 +59,7 @@ final class LockContenders implements AutoCloseable {
         return holder().map(Contender::host);
     }
 
-    /** Lets the running command end, so that the next one gets the lock. */
+    /** Lets the running command exit, so that the next one acquires the lock. */
     void release() throws IOException {
         Optional<Contender> holder = holder();
         if (holder.isPresent()) {
@@ -73,7 +73,7 @@ final class LockContenders implements AutoCloseable {
                 runs.isEmpty() ? null : running.get(runs.getLast().split(" ", -1)[1]));
     }
 
-    /** Checks that no two commands have run at once and that their tokens grew. Returns how many have run. */
+    /** Asserts that no two commands overlapped and that their tokens increased. Returns how many have run. */
     int check() throws IOException {
         assertFalse(Files.exists(folder.resolve("overlaps")), "two commands have run at once: see " + folder);
         List<Long> tokens =
@@ -86,7 +86,7 @@ final class LockContenders implements AutoCloseable {
         return Files.readAllLines(folder.resolve("runs"));
     }
 
-    /** This also closes the input of the commands, which ends them. */
+    /** Also closes the commands' input, which makes them exit. */
     @Override
     public void close() {
         running.values().forEach(contender -> contender.process.destroyForcibly());

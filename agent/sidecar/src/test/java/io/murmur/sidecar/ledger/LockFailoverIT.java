@@ -12,6 +12,7 @@ import io.murmur.sidecar.process.Processes;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Program;
 import java.nio.file.Files;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
@@ -31,20 +32,19 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real agents are cut off, stopped and killed while commands hold locks through them, and others wait at another agent.
- * {@code locks.holders} is the number of holders that lose their agent, and {@code locks.together} how many share one fault.
+ * Partitions, stops and kills real agents while commands hold locks through them and successors wait at another agent.
+ * {@code locks.holders} is the number of holders that lose their agent, and {@code locks.together} how many share one
+ * fault.
  */
 @Tag("campaign")
 class LockFailoverIT {
     private static final int HOLDERS = Integer.getInteger("locks.holders", 100);
     private static final int TOGETHER = Integer.getInteger("locks.together", 5);
     private static final String TTL = System.getProperty("locks.ttl", "5s");
-    private static final Path FAKETIME =
-            Path.of(System.getProperty("faketime", "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"));
 
     private final Random random = new Random(Long.getLong("locks.seed", 1));
-    private final List<ChaosHost> hosts = new ArrayList<>();
-    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private final ChaosCluster cluster = new ChaosCluster();
+    private List<ChaosHost> hosts = List.of();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder = Path.of("");
@@ -56,26 +56,13 @@ class LockFailoverIT {
     }
 
     @BeforeEach
-    void build() throws Exception {
-        assumeTrue("root".equals(System.getProperty("user.name")), "skipped: namespaces need root");
-        assumeTrue(Files.exists(FAKETIME), "skipped: there is no " + FAKETIME + "; -Dfaketime names libfaketime");
-        List.of("ip", "nft").forEach(Program::onThePath);
-        ChaosHost.ip("netns add " + ChaosHost.HUB);
-        parts.push(() -> ChaosHost.ip("netns delete " + ChaosHost.HUB));
-        ChaosHost.ip("-n " + ChaosHost.HUB + " link add name hub up type bridge");
-        String key = Keyring.generate(new SecureRandom());
-        for (String name : ChaosHost.NAMES) {
-            ChaosHost host = new ChaosHost(folder, name, key, FAKETIME);
-            parts.push(host);
-            hosts.add(host);
-            host.build();
-            host.start();
-        }
+    void start() throws IOException {
+        hosts = cluster.start(folder);
     }
 
     @AfterEach
-    void tearDown() {
-        assertAll(parts.stream().map(part -> part::close));
+    void stop() {
+        cluster.close();
     }
 
     @Test
@@ -91,15 +78,15 @@ class LockFailoverIT {
             }
             Collections.shuffle(hosts, random);
             Fault fault = Fault.values()[round % Fault.values().length];
-            long began = System.nanoTime();
+            long startNanos = System.nanoTime();
             holders += handOver("round" + round, fault, hosts.getFirst(), hosts.getLast());
             System.out.printf(
                     "%s of %s: no overlap, %d holders so far, %d ms%n",
-                    fault, hosts.getFirst().name(), holders, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began));
+                    fault, hosts.getFirst().name(), holders, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
         }
     }
 
-    /** Returns how many holders have met the fault. On a busy machine, a long election may cost them their lock before it. */
+    /** Returns how many holders the fault hit. On a busy machine, a long election may cost some their lock earlier. */
     private int handOver(String round, Fault fault, ChaosHost victim, ChaosHost other) throws Exception {
         List<LockHandover> locks = IntStream.range(0, TOGETHER)
                 .mapToObj(number -> new LockHandover(folder, round + "-" + number))
@@ -119,7 +106,7 @@ class LockFailoverIT {
         int waiting =
                 (int) locks.stream().filter(lock -> hasWaiter(other, lock)).count();
 
-        AutoCloseable repair = inflict(fault, victim);
+        AutoCloseable repair = inject(fault, victim);
         for (CompletableFuture<Ran> successor : successors) {
             successor.get(1, TimeUnit.MINUTES).done();
         }
@@ -131,8 +118,8 @@ class LockFailoverIT {
         return waiting;
     }
 
-    /** Begins a fault, and returns what ends it. */
-    private AutoCloseable inflict(Fault fault, ChaosHost victim) throws Exception {
+    /** Injects a fault, and returns the action that repairs it. */
+    private AutoCloseable inject(Fault fault, ChaosHost victim) throws Exception {
         String link = "-n " + ChaosHost.HUB + " link set dev " + victim.name();
         switch (fault) {
             case CUT -> ChaosHost.ip(link + " nomaster");

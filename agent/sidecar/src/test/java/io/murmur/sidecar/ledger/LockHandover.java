@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Two commands under one lock, which append their fencing tokens to one file. The first does so from a background process, until
- * it is killed: it ignores SIGTERM. If the two overlap, a lower token follows a higher one.
+ * Two commands that append their fencing tokens to one file under the same lock. The first ignores SIGTERM, and appends
+ * from a background process until it is killed. If the two overlap, a lower token follows a higher one.
  */
 record LockHandover(Path folder, String lock) {
-    private static final String STUBBORN =
+    private static final String IGNORES_SIGTERM =
             "trap '' TERM; (for i in $(seq 2000); do echo $MURMUR_LOCK_TOKEN >>\"$0\"; sleep 0.05; done &); sleep 100";
     private static final String BRIEF = "echo $MURMUR_LOCK_TOKEN >>\"$0\"; sleep 0.3";
 
     String[] holder(String api, String ttl) {
-        return words(api, ttl, STUBBORN);
+        return words(api, ttl, IGNORES_SIGTERM);
     }
 
     String[] successor(String api) {
@@ -42,7 +42,7 @@ record LockHandover(Path folder, String lock) {
         Processes.await(lock + " is held", () -> !Processes.lines(file()).isEmpty());
     }
 
-    /** Checks the file, once both commands have ended. */
+    /** Checks the file after both commands have exited. */
     void assertNoOverlap() {
         List<Long> tokens = Processes.lines(file()).stream().map(Long::valueOf).toList();
         assertEquals(2, tokens.stream().distinct().count(), "both commands of " + lock + " have run");

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** People keep proofs, so every release must verify those that an earlier one wrote. */
+/** Users archive proofs, so every release must verify those of earlier releases. */
 class ReleasedLedgerProofTest {
     @Test
-    void aKeptProofStillVerifies() {
-        String said = LocalLedger.Ran.of(
+    void aProofFromAnEarlierReleaseVerifies() {
+        String output = LocalLedger.Ran.of(
                         "ledger",
                         "verify",
                         "src/test/resources/ledger-proof-1.json",
@@ -16,6 +16,6 @@ class ReleasedLedgerProofTest {
                         "--root=b0400da437611b3914b9fafc67926af79675275681f83aa19017bf607639018b")
                 .done();
 
-        assertTrue(said.startsWith("price = ten"), said);
+        assertTrue(output.startsWith("price = ten"), output);
     }
 }

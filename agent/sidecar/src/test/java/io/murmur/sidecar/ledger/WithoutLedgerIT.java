@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WithoutLedgerIT {
-    private static final Pattern OF_LEDGER = Pattern.compile(
-            "^(io\\.murmur\\.(ledger|sidecar\\.ledger\\.Ledger(Host|Cards|Gossip|Roots)|telemetry\\.Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
+    private static final Pattern LEDGER_CLASS = Pattern.compile(
+            "^(io\\.murmur\\.(ledger|sidecar\\.ledger\\.Ledger(Host|Cards|Gossip|Roots)|telemetry\\.(\\w+\\.)?Ledger)|org\\.apache\\.ratis|org\\.slf4j)");
 
     @Test
     void anAgentWithoutTheLedgerLoadsNoneOfItsClasses(@TempDir Path folder) throws Exception {
@@ -39,6 +39,6 @@ class WithoutLedgerIT {
 
         List<String> loaded = Files.readAllLines(folder.resolve("classes"));
         assertTrue(loaded.stream().anyMatch(line -> line.startsWith(Sidecar.class.getName())));
-        assertEquals(List.of(), loaded.stream().filter(OF_LEDGER.asPredicate()).toList());
+        assertEquals(List.of(), loaded.stream().filter(LEDGER_CLASS.asPredicate()).toList());
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.telemetry.Observed;
 import io.murmur.sidecar.testing.Ports;
@@ -30,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Seven voters are killed at random moments of a decision, all at once, and start again. What any of them had told as decided
- * stays so at all, and what was open is decided later. {@code -Dmurmur.kills=20} makes it shorter.
+ * Kills all seven voters at a random point of a decision, and restarts them. A result that any of them reported must
+ * persist at all of them, and an open question must be decided later. {@code -Dmurmur.kills=20} shortens the run.
  */
 @Tag("campaign")
 class KilledVotersIT {
@@ -44,10 +45,10 @@ class KilledVotersIT {
     private final List<Integer> ports = Ports.free(2 * VOTERS);
     private final Random random = new Random();
 
-    /** What any agent told as decided, by question. */
+    /** The choices that any agent has reported as decided, by question id. */
     private final Map<String, String> decided = new TreeMap<>();
 
-    /** What was asked, and what all voters want. */
+    /** The choice that all voters make, by question id. */
     private final Map<String, String> asked = new TreeMap<>();
 
     @TempDir
@@ -77,7 +78,7 @@ class KilledVotersIT {
             URI health = URI.create("http://" + api(voter) + "/v1/health");
             agents.get(voter).awaitAnswer(health);
             agents.get(voter)
-                    .await("all know all", () -> get(health).path("members").asInt() == VOTERS);
+                    .await("every agent sees all members", () -> get(health).path("members").asInt() == VOTERS);
         }
         return agents;
     }
@@ -104,17 +105,17 @@ class KilledVotersIT {
         VotingSwarm.succeed("found", epoch, "--api=" + api(0));
     }
 
-    /** Has a voter answer a question. It may be killed meanwhile, or not know the question yet. */
+    /** Submits a voter's answer. This may fail, because the voter is killed or has not received the question. */
     private void vote(int voter, String id) {
-        var _ = VotingSwarm.run("vote", id, asked.getOrDefault(id, ""), "--api=" + api(voter));
+        var _ = Ran.of("vote", id, asked.getOrDefault(id, ""), "--api=" + api(voter));
     }
 
-    /** Notes the result that an agent tells, if it does. */
-    private void look(int voter, String id) throws IOException {
-        VotingSwarm.Said said = VotingSwarm.run("decisions", id, "--json", "--wait=5s", "--api=" + api(voter));
-        if (said.code() == 0) {
+    /** Records the result that an agent reports, if any. */
+    private void recordResult(int voter, String id) throws IOException {
+        Ran response = Ran.of("decisions", id, "--json", "--wait=5s", "--api=" + api(voter));
+        if (response.code() == 0) {
             String choice =
-                    new ObjectMapper().readTree(said.out()).path("choice").asText();
+                    new ObjectMapper().readTree(response.out()).path("choice").asText();
             synchronized (decided) {
                 String before = decided.putIfAbsent(id, choice);
                 assertTrue(before == null || before.equals(choice), id + " was " + before + " and is " + choice);
@@ -132,23 +133,23 @@ class KilledVotersIT {
                 String text = "question " + kill;
                 String id = VotingSwarm.succeed("propose", text, "--until=24h", "--api=" + api(kill % VOTERS));
                 asked.put(id, CHOICES.get(random.nextInt(CHOICES.size())));
-                List<Future<?>> looking = new ArrayList<>();
+                List<Future<?>> pending = new ArrayList<>();
                 try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
                     for (int voter = 0; voter < VOTERS; voter++) {
                         int each = voter;
-                        looking.add(threads.submit(() -> {
+                        pending.add(threads.submit(() -> {
                             vote(each, id);
-                            look(each, id);
+                            recordResult(each, id);
                             return id;
                         }));
                     }
-                    Duration moment = Duration.ofMillis(random.nextInt(KILLED_WITHIN_MILLIS));
-                    assertFalse(agents.getFirst().endsWithin(moment), "an agent ended by itself");
+                    Duration delay = Duration.ofMillis(random.nextInt(KILLED_WITHIN_MILLIS));
+                    assertFalse(agents.getFirst().endsWithin(delay), "an agent ended by itself");
                     for (Program agent : agents) {
                         agent.kill();
                     }
                 }
-                for (Future<?> each : looking) {
+                for (Future<?> each : pending) {
                     each.get();
                 }
                 agents = start();
@@ -160,7 +161,7 @@ class KilledVotersIT {
         assertEquals(asked, decided);
     }
 
-    /** Has all answer what is still open, and waits until each agent tells the result. */
+    /** Repeats all answers until every agent reports the result. */
     private void finish(List<Program> agents, String id) throws Exception {
         for (int voter = 0; voter < VOTERS; voter++) {
             int each = voter;
@@ -168,9 +169,9 @@ class KilledVotersIT {
                 for (int other = 0; other < VOTERS; other++) {
                     vote(other, id);
                 }
-                return VotingSwarm.run("decisions", id, "--api=" + api(each)).code() == 0;
+                return Ran.of("decisions", id, "--api=" + api(each)).code() == 0;
             });
-            look(voter, id);
+            recordResult(voter, id);
         }
     }
 }

@@ -18,7 +18,7 @@ import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.VoteSignatures;
-import io.murmur.sidecar.voting.VotingSwarm.Said;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Agents decide by the commands that people use, whatever becomes of some of them. */
+/** Voting through the command line, including crashes, revocations and changes of the voter set. */
 @Timeout(120)
 class VotingIT {
     private static final int VOTERS = 7;
@@ -39,7 +39,7 @@ class VotingIT {
     private Path folder = Path.of("");
 
     @Test
-    void sevenAgentsDecideAndAStrangerCanCheckIt() throws Exception {
+    void sevenAgentsDecideAndAThirdPartyVerifiesTheResult() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, VOTERS)) {
             swarm.found(VOTERS);
             String id = swarm.ask(0, "roll out v2");
@@ -48,8 +48,8 @@ class VotingIT {
             vote(swarm, QUORUM - 1, QUORUM, id);
             Path file = folder.resolve("v2.certificate");
             for (int agent = 0; agent < VOTERS; agent++) {
-                String said = swarm.done(agent, "decisions", id, "--wait=60s", "--out=" + file);
-                assertTrue(said.startsWith("roll out v2: accept (accept 5, "), said);
+                String output = swarm.done(agent, "decisions", id, "--wait=60s", "--out=" + file);
+                assertTrue(output.startsWith("roll out v2: accept (accept 5, "), output);
                 String verdict = VotingSwarm.succeed("verify", file.toString(), "--authority=" + swarm.authorityFile());
                 assertTrue(verdict.startsWith("verified") && verdict.contains("roll out v2"), verdict);
             }
@@ -64,7 +64,7 @@ class VotingIT {
             swarm.kill(2);
             swarm.kill(3);
             swarm.await(() -> node.view().roster().live() == 2);
-            look(new QuorumTrouble(node.troubles()), node, QuorumTrouble.UNREACHABLE_SECONDS, 0);
+            tick(new QuorumTrouble(node.troubles()), node, QuorumTrouble.UNREACHABLE_SECONDS, 0);
             String health = swarm.done(0, "health");
             assertTrue(health.contains("quorum: the reachable voters hold no quorum"), health);
             String voters = swarm.done(0, "voters");
@@ -90,20 +90,20 @@ class VotingIT {
             String id = swarm.ask(0, "roll out v2");
             Troubles troubles = new Troubles();
             QuorumTrouble quorum = new QuorumTrouble(troubles);
-            look(quorum, node, QuorumTrouble.OVERDUE_SECONDS, 0);
-            look(quorum, node, QuorumTrouble.OVERDUE_SECONDS - 1, Long.MAX_VALUE);
+            tick(quorum, node, QuorumTrouble.OVERDUE_SECONDS, 0);
+            tick(quorum, node, QuorumTrouble.OVERDUE_SECONDS - 1, Long.MAX_VALUE);
             assertEquals("", troubles.reason(Trouble.QUORUM), "the time before the question's end does not count");
-            look(quorum, node, 1, Long.MAX_VALUE);
+            tick(quorum, node, 1, Long.MAX_VALUE);
             assertTrue(troubles.reason(Trouble.QUORUM).startsWith("a result is overdue"));
 
             vote(swarm, 0, 3, id);
             assertEquals(QuestionOutcome.DECIDED, swarm.result(id).outcome());
-            look(quorum, node, 1, Long.MAX_VALUE);
+            tick(quorum, node, 1, Long.MAX_VALUE);
             assertEquals("", troubles.reason(Trouble.QUORUM));
         }
     }
 
-    private static void look(QuorumTrouble quorum, Node node, int seconds, long nowMillis) {
+    private static void tick(QuorumTrouble quorum, Node node, int seconds, long nowMillis) {
         for (int second = 0; second < seconds; second++) {
             quorum.look(node.view(), node.decisions().view(), nowMillis);
         }
@@ -115,9 +115,9 @@ class VotingIT {
         }
     }
 
-    /** Each block draws the order of its proposers, and two of seven are dead. So one of them is soon the first. */
+    /** Each block shuffles its proposers, and two of seven are dead, so a dead one soon comes first. */
     @Test
-    void theOthersDecideWithoutTheProposer() throws Exception {
+    void votersDecideAlthoughTheProposerIsDead() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, VOTERS)) {
             swarm.found(VOTERS);
             swarm.kill(5);
@@ -149,9 +149,9 @@ class VotingIT {
             }
             swarm.start();
             assertEquals(before, swarm.result(decided));
-            Said said = swarm.command(0, "vote", open, "reject");
-            assertEquals(1, said.code());
-            assertTrue(said.err().startsWith("murmur: The agent has answered: "), said.err());
+            Ran failed = swarm.command(0, "vote", open, "reject");
+            assertEquals(1, failed.code());
+            assertTrue(failed.err().startsWith("murmur: The agent has answered: "), failed.err());
             vote(swarm, QUORUM - 1, QUORUM, open);
             assertEquals(1, swarm.result(open).choice());
         }
@@ -166,11 +166,11 @@ class VotingIT {
                     .allMatch(node -> passports(swarm, node).passport(revoked) != null));
 
             String secret = "--key=" + folder.resolve("authority.key");
-            String said = VotingSwarm.succeed(
+            String output = VotingSwarm.succeed(
                     "ca", "revoke", secret, swarm.passport(1).toString());
             String file = swarm.passport(1).toString().replace(".passport", ".revocation");
-            assertTrue(said.endsWith("murmur revoke " + file), said);
-            refuses(
+            assertTrue(output.endsWith("murmur revoke " + file), output);
+            assertRejected(
                     swarm,
                     0,
                     "The request makes no sense",
@@ -182,11 +182,11 @@ class VotingIT {
                     .allMatch(node -> passports(swarm, node).isRevoked(revoked)));
             long version = revocation(swarm.node(0)).version();
             swarm.done(0, "revoke", file);
-            assertEquals(version, revocation(swarm.node(0)).version(), "it was told already");
+            assertEquals(version, revocation(swarm.node(0)).version(), "it is already published");
         }
     }
 
-    /** The passports and revocations that an agent has as entries. */
+    /** Returns the passports and revocations in an agent's entries. */
     private static Passports passports(VotingSwarm swarm, Node node) {
         Passports passports = new Passports(swarm.authority(), new VoteSignatures(), new Hasher());
         node.view().state().forEach(Scope.SWARM, entry -> {
@@ -209,40 +209,40 @@ class VotingIT {
     }
 
     @Test
-    void everyRefusalSaysWhy() throws Exception {
+    void everyRejectionStatesItsReasonInOneLine() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 4)) {
             swarm.start();
-            Path stranger = folder.resolve("stranger");
-            VotingSwarm.succeed("ca", "init", "--out=" + stranger);
-            Path forged = swarm.founding(3, stranger);
+            Path otherAuthority = folder.resolve("stranger");
+            VotingSwarm.succeed("ca", "init", "--out=" + otherAuthority);
+            Path forged = swarm.founding(3, otherAuthority);
             Path founding = swarm.founding(3, folder);
-            refuses(swarm, 0, "There are no voters yet", "propose", "anything", "--until=1m");
-            refuses(swarm, 0, "The authority did not sign this", "found", forged.toString());
-            refuses(
+            assertRejected(swarm, 0, "There are no voters yet", "propose", "anything", "--until=1m");
+            assertRejected(swarm, 0, "The authority did not sign this", "found", forged.toString());
+            assertRejected(
                     swarm,
                     0,
                     "The request makes no sense",
                     "found",
                     swarm.authorityFile().toString());
-            String said = swarm.done(0, "found", founding.toString());
-            assertTrue(said.contains("nothing is decided if one voter fails"), said);
-            refuses(swarm, 0, "The request makes no sense", "propose", "anything", "--until=yesterday");
-            refuses(swarm, 0, "The request makes no sense", "propose", "anything", "--choice=one", "--until=1m");
-            refuses(swarm, 0, "The request makes no sense: text", "propose", "caf\uFFFD", "--until=1m");
+            String output = swarm.done(0, "found", founding.toString());
+            assertTrue(output.contains("nothing is decided if one voter fails"), output);
+            assertRejected(swarm, 0, "The request makes no sense", "propose", "anything", "--until=yesterday");
+            assertRejected(swarm, 0, "The request makes no sense", "propose", "anything", "--choice=one", "--until=1m");
+            assertRejected(swarm, 0, "The request makes no sense: text", "propose", "caf\uFFFD", "--until=1m");
             String id = swarm.ask(3, "roll out v2");
-            refuses(swarm, 3, "The agent is no voter", "vote", id, "accept");
-            refuses(swarm, 0, "The request makes no sense: the choices are: accept, reject", "vote", id, "maybe");
-            refuses(swarm, 0, "There is nothing here", "vote", "ffffffffffffffffff", "accept");
-            refuses(swarm, 0, "The key belongs to another agent", "cancel", id);
+            assertRejected(swarm, 3, "The agent is no voter", "vote", id, "accept");
+            assertRejected(swarm, 0, "The request makes no sense: the choices are: accept, reject", "vote", id, "maybe");
+            assertRejected(swarm, 0, "There is nothing here", "vote", "ffffffffffffffffff", "accept");
+            assertRejected(swarm, 0, "The key belongs to another agent", "cancel", id);
             swarm.done(3, "cancel", id);
             assertEquals(QuestionOutcome.CANCELLED, swarm.result(id).outcome());
-            refuses(swarm, 0, "The question has a result", "vote", id, "accept");
+            assertRejected(swarm, 0, "The question has a result", "vote", id, "accept");
             assertTrue(swarm.done(0, "decisions").contains("cancelled"));
         }
     }
 
     @Test
-    void aChoiceIsShownAsAChoiceWhateverItsNameAndAnEndIsWithinAYear() throws Exception {
+    void aChoiceNamedLikeAStatusIsQuotedAndTheDeadlineIsCapped() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 1)) {
             swarm.found(1);
             String id = swarm.done(0, "propose", "the order?", "--choice=cancelled", "--choice=sent", "--until=9999d");
@@ -250,15 +250,15 @@ class VotingIT {
                     swarm.node(0).decisions().view().open().getFirst().asked().question();
             swarm.done(0, "vote", id, "cancelled");
 
-            String said = swarm.done(0, "decisions", id, "--wait=60s");
+            String output = swarm.done(0, "decisions", id, "--wait=60s");
 
-            assertTrue(said.startsWith("the order?: the choice \"cancelled\" ("), said);
+            assertTrue(output.startsWith("the order?: the choice \"cancelled\" ("), output);
             assertTrue(asked.endMillis() < System.currentTimeMillis() + Question.OPEN_MILLIS_MAX + 1_000);
         }
     }
 
     @Test
-    void choicesWithUnpairedSurrogatesAreRefused() throws Exception {
+    void choicesWithUnpairedSurrogatesAreRejected() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 1)) {
             swarm.found(1);
 
@@ -270,13 +270,13 @@ class VotingIT {
     }
 
     @Test
-    void verifyRefusesFormerVotersOnceItIsGivenThePresentOnes() throws Exception {
+    void verifyRejectsFormerVotersWhenGivenTheCurrentOnes() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 2)) {
             swarm.found(1);
             String key = "--key=" + folder.resolve("authority.key");
             Path first = folder.resolve("founding.epoch");
             Path next = folder.resolve("next.epoch");
-            Path present = folder.resolve("present.voters");
+            Path current = folder.resolve("current.voters");
             Path before = certificate(swarm, 0, "before");
             Path request = swarm.passport(1).resolveSibling("agent-1.request");
             VotingSwarm.succeed("ca", "issue", "--voter", key, request.toString());
@@ -289,23 +289,23 @@ class VotingIT {
                     swarm.passport(1).toString());
             swarm.done(0, "found", next.toString());
             swarm.await(() -> swarm.node(1).decisions().view().self() == 0);
-            swarm.done(1, "voters", "--out=" + present);
+            swarm.done(1, "voters", "--out=" + current);
             Path after = certificate(swarm, 1, "after");
 
             assertEquals(0, verify(swarm, before, first).code());
             assertEquals(0, verify(swarm, after, first).code(), "the authority named its voters later");
-            for (Path voters : List.of(next, present)) {
+            for (Path voters : List.of(next, current)) {
                 assertEquals(0, verify(swarm, after, voters).code());
-                Said said = verify(swarm, before, voters);
-                assertEquals(1, said.code());
-                assertTrue(said.out().startsWith("REFUSED: former voters signed it"), said.out());
+                Ran failed = verify(swarm, before, voters);
+                assertEquals(1, failed.code());
+                assertTrue(failed.out().startsWith("REFUSED: former voters signed it"), failed.out());
             }
             assertEquals(2, verify(swarm, after, swarm.authorityFile()).code());
         }
     }
 
     @Test
-    void foundSaysThatNewVotersWaitForAQuorumOfThePresentOnes() throws Exception {
+    void foundReportsThatNewVotersNeedAQuorumOfTheCurrentOnes() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 2)) {
             swarm.found(2);
             swarm.kill(1);
@@ -320,9 +320,9 @@ class VotingIT {
                     "--out=" + next,
                     swarm.passport(0).toString());
 
-            String said = swarm.done(0, "found", next.toString());
+            String output = swarm.done(0, "found", next.toString());
 
-            assertTrue(said.contains("once a quorum of the present voters agrees"), said);
+            assertTrue(output.contains("once a quorum of the current voters agrees"), output);
         }
     }
 
@@ -334,15 +334,15 @@ class VotingIT {
         return file;
     }
 
-    private static Said verify(VotingSwarm swarm, Path certificate, Path voters) {
-        return VotingSwarm.run(
+    private static Ran verify(VotingSwarm swarm, Path certificate, Path voters) {
+        return Ran.of(
                 "verify", certificate.toString(), "--authority=" + swarm.authorityFile(), "--voters=" + voters);
     }
 
-    private static void refuses(VotingSwarm swarm, int agent, String why, String... words) {
-        Said said = swarm.command(agent, words);
-        assertEquals(1, said.code(), said::toString);
-        assertTrue(said.err().startsWith("murmur: " + why), said.err());
-        assertEquals(1, said.err().lines().count(), said.err());
+    private static void assertRejected(VotingSwarm swarm, int agent, String why, String... words) {
+        Ran failed = swarm.command(agent, words);
+        assertEquals(1, failed.code(), failed::toString);
+        assertTrue(failed.err().startsWith("murmur: " + why), failed.err());
+        assertEquals(1, failed.err().lines().count(), failed.err());
     }
 }

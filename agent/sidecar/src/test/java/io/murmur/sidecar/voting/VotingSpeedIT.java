@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How fast seven agents decide, from the deciding ballot until all know the result. For a machine that does nothing else. */
+/** Measures the time from the deciding ballot until all seven agents have the result. Needs an idle machine. */
 @Tag("campaign")
 class VotingSpeedIT {
     private static final int VOTERS = 7;
@@ -26,7 +26,7 @@ class VotingSpeedIT {
     @TempDir
     private Path folder = Path.of("");
 
-    /** The milliseconds of decisions, by the number of rounds that failed before. */
+    /** Decision times in milliseconds, by the number of failed rounds. */
     private final List<List<Double>> millis = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
 
     @Test
@@ -36,13 +36,13 @@ class VotingSpeedIT {
             decide(swarm, WARM_UP);
             millis.forEach(List::clear);
             decide(swarm, QUESTIONS);
-            double whole = median(0);
+            double healthy = median(0);
             swarm.kill(6);
             decide(swarm, QUESTIONS);
-            double headless = median(1);
-            String found = "median %.0f ms, without the proposer %.0f ms".formatted(whole, headless);
+            double withoutProposer = median(1);
+            String found = "median %.0f ms, without the proposer %.0f ms".formatted(healthy, withoutProposer);
             System.out.println(found);
-            assertTrue(whole <= 100 && headless <= 1_000, found);
+            assertTrue(healthy <= 100 && withoutProposer <= 1_000, found);
         }
     }
 

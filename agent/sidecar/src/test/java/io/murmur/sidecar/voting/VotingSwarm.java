@@ -12,7 +12,8 @@ import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,23 +32,21 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Real agents on loopback that vote, each with a disk and an API. They are asked by the commands that people use. */
+/** Real voting agents on loopback, each with a store and an API, driven through the command line. */
 public final class VotingSwarm implements AutoCloseable {
     private final Path folder;
-    private final Keyring keyring = Keyring.of("murmur", List.of(Keyring.generate(new SecureRandom())));
+    private final TestSwarm swarm = new TestSwarm();
     private final @Nullable Sidecar[] agents;
     private final Object changed = new Object();
 
-    /** Where each agent is since its first start; 0 before that. */
-    private final int[] ports;
+    
 
-    /** What a command said, and how it ended. */
-    record Said(int code, String out, String err) {}
+    
 
     VotingSwarm(Path folder, int agents) {
         this.folder = folder;
         this.agents = new @Nullable Sidecar[agents];
-        this.ports = new int[agents];
+        
         succeed("ca", "init", "--out=" + folder);
     }
 
@@ -55,7 +54,7 @@ public final class VotingSwarm implements AutoCloseable {
         return folder.resolve("authority.pub");
     }
 
-    /** The public key of the authority. */
+    /** Returns the authority's public key. */
     Bytes authority() {
         return AuthorityKey.read(authorityFile().toString());
     }
@@ -64,15 +63,16 @@ public final class VotingSwarm implements AutoCloseable {
         return folder.resolve("agent-" + agent);
     }
 
-    /** Where an agent looks for its passport. The authority writes it there, too. */
+    /** Returns an agent's passport file, which is also where the authority writes it. */
     Path passport(int agent) {
         return store(agent).resolve("agent-" + agent + ".passport");
     }
 
     /**
-     * Has an authority make the file with the first voters, which are the first agents. They must have started.
+     * Issues passports to the first {@code voters} agents, which must have started, and signs them as the first voter
+     * set.
      *
-     * @param key the folder of the authority's key
+     * @param key the directory of the authority's key
      */
     Path founding(int voters, Path key) {
         String secret = "--key=" + key.resolve("authority.key");
@@ -88,28 +88,24 @@ public final class VotingSwarm implements AutoCloseable {
         return file;
     }
 
-    /** Starts those that do not run, and waits until they know each other. */
+    /** Starts the agents that are not running, and waits until all see each other. */
     void start() throws Exception {
         for (int agent = 0; agent < agents.length; agent++) {
             if (agents[agent] == null) {
-                agents[agent] = Sidecar.start(
-                        ConfigReader.read("test", configuration(agent), Map.of()),
-                        keyring,
-                        "test",
-                        List.of(new Alarm()));
+                agents[agent] = swarm.start(settings(agent), new ViewListener());
             }
         }
         await(() -> nodes().stream().allMatch(node -> node.view().roster().live() == agents.length));
     }
 
-    /** Has one agent tell the first voters, and waits until all know them. */
+    /** Publishes the first voter set at one agent, and waits until all have it. */
     void found(int voters) throws Exception {
         start();
         done(0, "found", founding(voters, folder).toString());
         await(() -> nodes().stream().allMatch(node -> node.decisions().view().founding() != null));
     }
 
-    /** Has an agent ask whether to accept something, and waits until all know the question. */
+    /** Proposes a question at an agent, and waits until all have it. */
     String ask(int agent, String text) throws InterruptedException {
         String id = done(agent, "propose", text, "--until=10m");
         await(() -> nodes().stream()
@@ -118,7 +114,7 @@ public final class VotingSwarm implements AutoCloseable {
         return id;
     }
 
-    /** Waits until all agents that run know the result of a question, and returns it. */
+    /** Waits until all running agents have the result of a question, and returns it. */
     QuestionResult result(String id) throws InterruptedException {
         await(() -> nodes().stream().allMatch(node -> certificate(node, id) != null));
         List<QuestionResult> results = nodes().stream()
@@ -132,7 +128,7 @@ public final class VotingSwarm implements AutoCloseable {
         return results.getFirst();
     }
 
-    /** The certificate with the result of a question, as an agent knows it; null if it knows none. */
+    /** Returns the agent's certificate with the result of a question, or null if it has none. */
     static @Nullable Certificate certificate(Node node, String id) {
         return node.decisions().view().certificates().values().stream()
                 .filter(certificate -> certificate.block().results().stream()
@@ -141,7 +137,7 @@ public final class VotingSwarm implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** Waits until something is so. */
+    /** Waits until a condition holds. It is evaluated whenever an agent publishes a new view. */
     void await(BooleanSupplier condition) throws InterruptedException {
         synchronized (changed) {
             while (!condition.getAsBoolean()) {
@@ -150,8 +146,8 @@ public final class VotingSwarm implements AutoCloseable {
         }
     }
 
-    /** Wakes a test whenever an agent shows something new. */
-    private final class Alarm implements Observer {
+    /** Wakes {@link #await}. */
+    private final class ViewListener implements Observer {
         @Override
         public void shown() {
             synchronized (changed) {
@@ -160,31 +156,17 @@ public final class VotingSwarm implements AutoCloseable {
         }
     }
 
-    private String configuration(int agent) {
-        String seed = running()
-                .findFirst()
-                .map(first -> "127.0.0.1:" + first.node().self().address().port())
-                .orElse("");
-        return """
-            agent:
-              name: agent-%d
-              bind: 127.0.0.1:%d
-              join: [%s]
-            api:
-              bind: 127.0.0.1:0
-            security:
-              authority: %s
-              passport: %s
-            store:
-              dataDir: %s
-            """.formatted(agent, ports[agent], seed, authorityFile(), passport(agent), store(agent));
+
+    private String settings(int agent) {
+        return "{agent: {name: agent-%d}, security: {authority: '%s', passport: '%s'}, store: {dataDir: '%s'}}"
+                .formatted(agent, authorityFile(), passport(agent), store(agent));
     }
 
     private Stream<Sidecar> running() {
         return Arrays.stream(agents).flatMap(Stream::ofNullable);
     }
 
-    /** The agents that run. */
+    /** Returns the running agents. */
     List<Node> nodes() {
         return running().map(Sidecar::node).toList();
     }
@@ -195,23 +177,23 @@ public final class VotingSwarm implements AutoCloseable {
         return sidecar.node();
     }
 
-    /** Ends an agent as a crash would. */
+    /** Stops an agent as a crash would. */
     void kill(int agent) {
         Sidecar sidecar = agents[agent];
         assertNotNull(sidecar);
         sidecar.node().kill();
-        sidecar.close();
+        swarm.stop(sidecar);
         agents[agent] = null;
     }
 
-    /** Runs a command that asks an agent. */
-    Said command(int agent, String... words) {
+    /** Runs a command against an agent. */
+    Ran command(int agent, String... words) {
         Sidecar sidecar = agents[agent];
         assertNotNull(sidecar);
         assertNotNull(sidecar.api());
         List<String> all = new ArrayList<>(List.of(words));
         all.add("--api=127.0.0.1:" + sidecar.api().bound().getPort());
-        return run(all.toArray(String[]::new));
+        return Ran.of(all.toArray(String[]::new));
     }
 
     /** Posts a body to an agent's API, and returns the status of the response. */
@@ -228,30 +210,19 @@ public final class VotingSwarm implements AutoCloseable {
         }
     }
 
-    /** Runs a command that needs no agent. */
-    static Said run(String... words) {
-        StringWriter out = new StringWriter();
-        StringWriter err = new StringWriter();
-        int code = Murmur.run(new PrintWriter(out, true), new PrintWriter(err, true), words);
-        return new Said(code, out.toString().strip(), err.toString().strip());
-    }
 
-    /** Runs a command that needs no agent and must succeed, and returns what it said. */
+    /** Runs a command that needs no agent, asserts that it succeeds, and returns its output. */
     public static String succeed(String... words) {
-        Said said = run(words);
-        assertEquals(0, said.code(), () -> String.join(" ", words) + ": " + said);
-        return said.out();
+        return Ran.of(words).done();
     }
 
-    /** Runs a command that must succeed, and returns what it said. */
+    /** Runs a command against an agent, asserts that it succeeds, and returns its output. */
     String done(int agent, String... words) {
-        Said said = command(agent, words);
-        assertEquals(0, said.code(), () -> String.join(" ", words) + ": " + said);
-        return said.out();
+        return command(agent, words).done();
     }
 
     @Override
     public void close() {
-        running().toList().forEach(Sidecar::close);
+        swarm.close();
     }
 }

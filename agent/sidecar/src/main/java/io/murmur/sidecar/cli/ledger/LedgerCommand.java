@@ -17,61 +17,32 @@ import picocli.CommandLine.Command;
         name = "ledger",
         description = "Read, write and administer strongly consistent keys. Without a subcommand, show the status.",
         subcommands = {
-            LedgerPutCommand.class,
-            LedgerGetCommand.class,
-            LedgerCasCommand.class,
-            LedgerDeleteCommand.class,
-            LedgerAddCommand.class,
-            LedgerListCommand.class,
+            KeyCommands.Put.class,
+            KeyCommands.Get.class,
+            KeyCommands.Cas.class,
+            KeyCommands.Delete.class,
+            KeyCommands.Add.class,
+            KeyCommands.ListKeys.class,
             LedgerWatchCommand.class,
-            LedgerTransactCommand.class,
-            LedgerHoldersCommand.class,
-            LedgerSessionsCommand.class,
-            LedgerProofCommand.class,
-            LedgerVerifyCommand.class,
-            LedgerStatusCommand.class,
-            LedgerBackupCommand.class,
-            LedgerRestoreCommand.class,
-            LedgerRecoverCommand.class,
-            LedgerEraseCommand.class
+            KeyCommands.Transact.class,
+            AdminCommands.Holders.class,
+            AdminCommands.Sessions.class,
+            ProofCommands.Prove.class,
+            ProofCommands.Verify.class,
+            AdminCommands.Status.class,
+            BackupCommands.Backup.class,
+            BackupCommands.Restore.class,
+            BackupCommands.Recover.class,
+            BackupCommands.Erase.class
         })
 public final class LedgerCommand extends ApiCommand {
     @Override
     public Integer call() {
-        return LedgerStatusCommand.show(this);
+        return AdminCommands.Status.show(this);
     }
 
-    static String path(String key) {
-        return "/v1/ledger/" + Client.escaped(key);
-    }
 
-    static Map<String, String> expecting(@Nullable Long version) {
-        return version == null ? Map.of() : Map.of("If-Match", "\"" + version + "\"");
-    }
 
-    /** Formats a key as one human-readable line. */
-    static String words(LedgerKeyDocument key) {
-        if (key.value() != null || key.valueBase64() != null) {
-            return key.key() + " = " + Documents.printer(key.bytes());
-        }
-        return key.key() + (key.version() == 0 ? " is missing" : ", version " + key.version());
-    }
 
-    static void written(LedgerKeyDocument key, PrintWriter out) {
-        out.println(key.key() + " written, version " + key.version());
-    }
 
-    /** Sends a transaction and prints its results. Fails if it is rejected. */
-    static int transact(ApiCommand command, byte[] body, Shape<List<LedgerKeyDocument>> printer) {
-        TransactionResultDocument result =
-                command.show(command.client().post("/v1/ledger", body), TransactionResultDocument.class, (response, out) -> {
-                    if (response.committed()) {
-                        printer.print(response.results(), out);
-                    }
-                });
-        if (!result.committed()) {
-            throw new Failure(Failure.NO, "nothing was changed: " + result.reason());
-        }
-        return 0;
-    }
 }

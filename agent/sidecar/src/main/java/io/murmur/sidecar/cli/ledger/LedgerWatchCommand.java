@@ -17,6 +17,7 @@ import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+/** The command {@code murmur ledger watch}, a client of the server-sent events that reconnects when idle. */
 @Command(
         name = "watch",
         description = "Follow committed changes, until interrupted. Exits with 3 if the agent is cut off.")
@@ -121,7 +122,7 @@ final class LedgerWatchCommand extends ApiCommand {
                     data,
                     LedgerKeyDocument.class,
                     (key, out) -> out.println(
-                            key.version() == 0 ? "delete " + key.key() : "put " + LedgerCommand.words(key)));
+                            key.version() == 0 ? "delete " + key.key() : "put " + KeyCommands.format(key)));
         }
     }
 }

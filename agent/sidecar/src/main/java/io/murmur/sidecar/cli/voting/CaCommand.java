@@ -1,7 +1,19 @@
 package io.murmur.sidecar.cli.voting;
 
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.sidecar.authority.SwarmFile;
+import io.murmur.sidecar.authority.SwarmFileException;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.security.OwnerKey;
+import java.io.PrintWriter;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -9,11 +21,11 @@ import picocli.CommandLine.Spec;
         name = "ca",
         description = "Issue and revoke passports, and appoint voters. Needs no agent.",
         subcommands = {
-            CaInitCommand.class,
-            CaIssueCommand.class,
-            CaFoundCommand.class,
-            CaCheckpointCommand.class,
-            CaRevokeCommand.class
+            CaCommand.Init.class,
+            PassportCommands.Issue.class,
+            VoterSetCommands.Found.class,
+            VoterSetCommands.Checkpoint.class,
+            PassportCommands.Revoke.class
         })
 public final class CaCommand implements Runnable {
     @Spec
@@ -22,5 +34,40 @@ public final class CaCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "Specify a subcommand.");
+    }
+
+    @Command(name = "init", description = "Generate an authority's key pair.")
+    static final class Init implements Callable<Integer> {
+        @Spec
+        private CommandSpec spec = CommandSpec.create();
+
+        @Option(names = "--out", paramLabel = "DIR", description = "Where to write the keys (default: the current directory).")
+        private Path directory = Path.of("");
+
+        @Override
+        public Integer call() throws SwarmFileException {
+            Path secret = directory.resolve(SigningCommand.KEY_FILE);
+            Path publicKey = directory.resolve("authority.pub");
+            try {
+                // The new secret key must not end up next to the public key of another authority.
+                if (Files.exists(publicKey)) {
+                    throw new FileAlreadyExistsException(publicKey.toString());
+                }
+                OwnerKey key = OwnerKey.generate(new SecureRandom(), new Hasher());
+                SwarmFile.AUTHORITY_KEY.createSecretly(secret, key);
+                SwarmFile.AUTHORITY.create(publicKey, key.publicKey());
+            } catch (FileAlreadyExistsException e) {
+                throw new Failure(
+                        Failure.NO,
+                        e.getFile() + " already exists and is left unchanged. For a second authority, choose another directory"
+                                + " with --out");
+            }
+            PrintWriter out = spec.commandLine().getOut();
+            out.println(
+                    secret + "  secret: it controls who belongs to the swarm. Keep it offline, with a backup elsewhere.");
+            out.println(publicKey + "  for every agent (security.authority), and for anyone who verifies decisions.");
+            out.println("next: murmur ca issue *.request --voter");
+            return 0;
+        }
     }
 }

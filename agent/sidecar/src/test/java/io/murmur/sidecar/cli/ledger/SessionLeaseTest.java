@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SessionLeaseTest {
-    /** Close to the overflow, which values of nanoTime may cross. */
+    /** Close to overflow, because nanoTime values may wrap. */
     private static final long START = Long.MAX_VALUE - 5;
 
     private final SessionLease lease = new SessionLease(Duration.ofSeconds(12), at(0));
@@ -29,14 +29,14 @@ class SessionLeaseTest {
     }
 
     @Test
-    void anOvertakenRenewalChangesNothing() {
+    void anOutOfOrderRenewalIsIgnored() {
         lease.renewed(at(3), at(4));
         lease.renewed(at(1), at(5));
         assertEquals(at(14), lease.killNanos());
     }
 
     @Test
-    void aFailedRenewalLosesNothingUntilTheTimeIsUp() {
+    void aFailedRenewalKeepsTheLeaseUntilItsDeadline() {
         lease.failed("no quorum");
         assertEquals(Optional.empty(), lease.loss(at(7)));
         assertEquals(Optional.of("the session was not renewed in time: no quorum"), lease.loss(at(8)));

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An authority founds a swarm with files alone, and a stranger verifies what that swarm decides. */
+/** An authority founds a swarm using only files, and a third party verifies that swarm's decisions. */
 class AuthorityCommandsTest {
     private final Hasher hasher = new Hasher();
     private final SecureRandom random = new SecureRandom();
@@ -59,13 +59,13 @@ class AuthorityCommandsTest {
     @TempDir
     private Path folder;
 
-    private String said = "";
+    private String output = "";
 
     private int run(String... arguments) {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text, true);
         int code = Murmur.run(out, out, arguments);
-        said = text.toString();
+        output = text.toString();
         return code;
     }
 
@@ -73,7 +73,7 @@ class AuthorityCommandsTest {
         return folder.resolve(name).toString();
     }
 
-    /** Runs a command on files that the authority's key is for. */
+    /** Runs a {@code ca} subcommand with the authority's key. */
     private int ca(String command, List<String> files, String... options) {
         List<String> all = new ArrayList<>(List.of("ca", command, "--key", file("authority.key")));
         all.addAll(files);
@@ -91,19 +91,19 @@ class AuthorityCommandsTest {
     }
 
     @BeforeEach
-    void makeAnAuthorityAndRequests() throws IOException {
-        assertEquals(0, run("ca", "init", "--out", folder.toString()), said);
+    void createAuthorityAndRequests() throws IOException {
+        assertEquals(0, run("ca", "init", "--out", folder.toString()), output);
         for (int agent = 0; agent < agents.size(); agent++) {
             Request.of(agents.get(agent), "agent-" + agent).write(folder);
         }
     }
 
     private void found() throws IOException {
-        assertEquals(0, ca("issue", files(".request"), "--voter"), said);
-        assertEquals(0, ca("found", files(".passport"), "--out", file("founding.epoch")), said);
+        assertEquals(0, ca("issue", files(".request"), "--voter"), output);
+        assertEquals(0, ca("found", files(".passport"), "--out", file("founding.epoch")), output);
     }
 
-    /** Five of the seven sign that six chose the first answer. */
+    /** Writes a certificate in which six of seven voters chose the first answer, and five signed. */
     private void decide(String name) throws IOException {
         SignedEpoch founding = SwarmFile.FOUNDING.read(folder.resolve("founding.epoch"));
         Epoch epoch = founding.epoch();
@@ -130,9 +130,9 @@ class AuthorityCommandsTest {
     }
 
     @Test
-    void otherVotersComeAfterThePresentOnes() throws IOException {
+    void aNewVoterSetReplacesTheOneGivenWithAfter() throws IOException {
         found();
-        String present = file("founding.epoch");
+        String current = file("founding.epoch");
         assertEquals(
                 0,
                 run(
@@ -143,24 +143,24 @@ class AuthorityCommandsTest {
                         "--key",
                         file("authority.key"),
                         "--after",
-                        present,
+                        current,
                         "--out",
                         file("next.epoch")),
-                said);
+                output);
         Epoch next = SwarmFile.FOUNDING.read(folder.resolve("next.epoch")).epoch();
-        assertTrue(next.replaces(SwarmFile.FOUNDING.read(Path.of(present)).epoch()));
+        assertTrue(next.replaces(SwarmFile.FOUNDING.read(Path.of(current)).epoch()));
         assertEquals(2, next.voters().size());
     }
 
     @Test
-    void aStrangerVerifiesWhatTheSwarmDecided() throws IOException {
+    void aThirdPartyVerifiesADecision() throws IOException {
         found();
-        assertTrue(said.contains("2 of these voters may fail"), said);
+        assertTrue(output.contains("2 of these voters may fail"), output);
         decide("v2.certificate");
 
-        assertEquals(0, run("verify", file("v2.certificate"), "--authority", file("authority.pub")), said);
+        assertEquals(0, run("verify", file("v2.certificate"), "--authority", file("authority.pub")), output);
         assertTrue(
-                said.contains("question  roll out [2J v2\nresult    accept\ntime      2027-01-15T08:00:00Z\n"), said);
+                output.contains("question  roll out [2J v2\nresult    accept\ntime      2027-01-15T08:00:00Z\n"), output);
 
         assertEquals(
                 0,
@@ -172,7 +172,7 @@ class AuthorityCommandsTest {
                         "--json",
                         "--passport",
                         file("agent-3.passport")));
-        JsonNode decision = new ObjectMapper().readTree(said).get("decision");
+        JsonNode decision = new ObjectMapper().readTree(output).get("decision");
         assertEquals("accept", decision.get("choice").asText());
         assertEquals(5, decision.get("quorum").asInt());
         assertEquals(7, decision.get("voters").size());
@@ -180,28 +180,28 @@ class AuthorityCommandsTest {
     }
 
     @Test
-    void aStrangerRefusesWhatIsDamagedOrOfAnotherAuthority() throws IOException {
+    void verifyRejectsDamagedCertificatesAndThoseOfAnotherAuthority() throws IOException {
         found();
         decide("v2.certificate");
         Path other = folder.resolve("other");
         assertEquals(0, run("ca", "init", "--out", other.toString()));
         assertEquals(Failure.NO, run("verify", file("v2.certificate"), "--authority", file("other/authority.pub")));
-        assertEquals("REFUSED: this authority did not sign its voters\n", said);
+        assertEquals("REFUSED: this authority did not sign its voters\n", output);
 
         String text = Files.readString(folder.resolve("v2.certificate"));
         Path cut = Files.writeString(folder.resolve("cut.certificate"), text.substring(0, text.length() / 2));
         assertEquals(Failure.NO, run("verify", cut.toString(), "--authority", file("authority.pub"), "--json"));
         assertEquals(
-                "unreadable", new ObjectMapper().readTree(said).get("reason").asText());
+                "unreadable", new ObjectMapper().readTree(output).get("reason").asText());
 
         assertEquals(Failure.MISUSE, run("verify", file("none"), "--authority", file("authority.pub")));
-        assertEquals("murmur: there is no file " + file("none") + "\n", said);
+        assertEquals("murmur: there is no file " + file("none") + "\n", output);
         assertEquals(Failure.MISUSE, run("verify", file("v2.certificate"), "--authority", file("agent-1.passport")));
-        assertTrue(said.endsWith("holds a murmur passport, not a murmur authority public key\n"), said);
+        assertTrue(output.endsWith("contains a murmur passport, not a murmur authority public key\n"), output);
     }
 
     @Test
-    void theSecretIsForItsOwnerAloneAndNeverReplaced() throws IOException {
+    void theSecretKeyIsOwnerOnlyAndNeverOverwritten() throws IOException {
         Path secret = folder.resolve("authority.key");
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)));
         byte[] bytes = Files.readAllBytes(secret);
@@ -221,11 +221,11 @@ class AuthorityCommandsTest {
     }
 
     @Test
-    void aRequestWithTheKeyOfAnotherIsRefused() throws IOException {
+    void aRequestWithAnotherAgentsKeyIsRejected() throws IOException {
         Request honest = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
         new Request(honest.key(), "mallory", honest.signature()).write(folder);
         assertEquals(Failure.NO, ca("issue", files(".request")));
-        assertTrue(said.contains("mallory.request is forged"), said);
+        assertTrue(output.contains("mallory.request is forged"), output);
         assertEquals(List.of(), files(".passport"), "nothing is half done");
     }
 
@@ -235,19 +235,19 @@ class AuthorityCommandsTest {
         assertEquals(0, ca("issue", List.of(file("agent-1.request"))), "a new one for the same agent");
         Request.of(agents.get(2), "agent-1").write(folder);
         assertEquals(Failure.NO, ca("issue", List.of(file("agent-1.request"))));
-        assertTrue(said.contains("is the passport of another agent"), said);
+        assertTrue(output.contains("is the passport of another agent"), output);
     }
 
     @Test
-    void aRevocationCoversThePassportAndThoseBefore() throws IOException {
-        assertEquals(0, ca("issue", List.of(file("agent-1.request"))), said);
+    void aRevocationCoversThePassportAndEarlierOnes() throws IOException {
+        assertEquals(0, ca("issue", List.of(file("agent-1.request"))), output);
         Passport first = SwarmFile.PASSPORT.read(folder.resolve("agent-1.passport"));
-        assertEquals(0, ca("issue", List.of(file("agent-1.request"), file("agent-2.request"))), said);
-        assertEquals(0, ca("revoke", files(".passport")), said);
+        assertEquals(0, ca("issue", List.of(file("agent-1.request"), file("agent-2.request"))), output);
+        assertEquals(0, ca("revoke", files(".passport")), output);
         assertTrue(
-                said.endsWith("next, where one agent of the swarm runs: murmur revoke " + file("agent-1.revocation")
+                output.endsWith("next, at any one agent: murmur revoke " + file("agent-1.revocation")
                         + " " + file("agent-2.revocation") + "\n"),
-                said);
+                output);
         Revocation revocation = SwarmFile.REVOCATION.read(folder.resolve("agent-1.revocation"));
         Bytes authority = SwarmFile.AUTHORITY.read(folder.resolve("authority.pub"));
         assertTrue(revocation.isBy(authority, new VoteSignatures(), hasher));
@@ -261,30 +261,30 @@ class AuthorityCommandsTest {
         Authority other = new Authority(agents.getFirst(), InstantSource.system(), random);
         Request request = SwarmFile.REQUEST.read(folder.resolve("agent-1.request"));
         SwarmFile.PASSPORT.create(folder.resolve("foreign"), other.issue(request, "ann", 1, Duration.ofDays(30)));
-        assertEquals(0, ca("issue", List.of(file("agent-2.request"))), said);
+        assertEquals(0, ca("issue", List.of(file("agent-2.request"))), output);
         assertEquals(Failure.NO, ca("revoke", List.of(file("agent-2.passport"), file("foreign"))));
-        assertTrue(said.contains("foreign is not signed by this authority"), said);
+        assertTrue(output.contains("foreign is not signed by this authority"), output);
         assertEquals(List.of(), files(".revocation"), "nothing is half done");
     }
 
     @Test
-    void aRenewedPassportKeepsItsVoteUnlessTheUserTakesIt() throws IOException {
+    void aRenewedPassportKeepsItsVoteUnlessOverridden() throws IOException {
         List<String> request = List.of(file("agent-1.request"));
         Path passport = folder.resolve("agent-1.passport");
-        assertEquals(0, ca("issue", request, "--voter", "--weight", "3", "--principal", "ops"), said);
-        assertEquals(0, ca("issue", request), said);
+        assertEquals(0, ca("issue", request, "--voter", "--weight", "3", "--principal", "ops"), output);
+        assertEquals(0, ca("issue", request), output);
         assertEquals(3, SwarmFile.PASSPORT.read(passport).weight());
         assertEquals("ops", SwarmFile.PASSPORT.read(passport).principal());
-        assertEquals(0, ca("issue", request, "--no-voter"), said);
+        assertEquals(0, ca("issue", request, "--no-voter"), output);
         assertFalse(SwarmFile.PASSPORT.read(passport).votes());
     }
 
     @Test
-    void aRevokedPassportMakesNoVoter() throws IOException {
-        assertEquals(0, ca("issue", files(".request"), "--voter"), said);
-        assertEquals(0, ca("revoke", List.of(file("agent-1.passport"))), said);
+    void foundRejectsARevokedPassport() throws IOException {
+        assertEquals(0, ca("issue", files(".request"), "--voter"), output);
+        assertEquals(0, ca("revoke", List.of(file("agent-1.passport"))), output);
         assertEquals(Failure.NO, ca("found", files(".passport"), "--out", file("founding.epoch")));
-        assertTrue(said.contains("agent-1.passport is revoked by"), said);
+        assertTrue(output.contains("agent-1.passport is revoked by"), output);
     }
 
     @Test
@@ -295,12 +295,12 @@ class AuthorityCommandsTest {
         Authority past = new Authority(key, InstantSource.fixed(longAgo), random);
         SwarmFile.PASSPORT.create(folder.resolve("old"), past.issue(request, "ann", 1, Duration.ofDays(30)));
         assertEquals(Failure.NO, ca("found", List.of(file("old"))));
-        assertTrue(said.contains("old expired at 2020-01-31T00:00:00Z"), said);
+        assertTrue(output.contains("old expired at 2020-01-31T00:00:00Z"), output);
 
         Authority other = new Authority(agents.getFirst(), InstantSource.system(), random);
         SwarmFile.PASSPORT.create(folder.resolve("foreign"), other.issue(request, "ann", 1, Duration.ofDays(30)));
         assertEquals(Failure.NO, ca("found", List.of(file("foreign"))));
-        assertTrue(said.contains("foreign is not signed by this authority"), said);
+        assertTrue(output.contains("foreign is not signed by this authority"), output);
 
         assertEquals(0, ca("issue", List.of(file("agent-1.request"))));
         assertEquals(Failure.NO, ca("found", List.of(file("agent-1.passport"))), "it has no vote");

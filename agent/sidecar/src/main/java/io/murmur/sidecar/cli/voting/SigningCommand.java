@@ -5,21 +5,37 @@ import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.cli.admin.Keys;
 import io.murmur.sidecar.cli.base.Failure;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
-/** The option {@code --key}, which locates the authority's secret key. */
-final class AuthorityKeyFile {
-    static final String NAME = "authority.key";
+/** The base of the {@code murmur ca} subcommands that need the authority's secret key. */
+abstract class SigningCommand implements Callable<Integer> {
+    static final String KEY_FILE = "authority.key";
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--key",
             paramLabel = "FILE",
-            description = "The authority's secret key (default: ./" + NAME + ").")
-    private Path file = Path.of(NAME);
+            description = "The authority's secret key (default: ./" + KEY_FILE + ").")
+    private Path file = Path.of(KEY_FILE);
+
+    PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    ParameterException usageError(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
 
     Authority authority() throws IOException {
         if (Files.notExists(file)) {
