@@ -66,7 +66,7 @@ public final class Authority {
     }
 
     /** Returns whether the trail starts at an epoch that this authority signed, and every link in it was decided. */
-    public boolean leads(EpochTrail trail) {
+    public boolean isAnchorOf(EpochTrail trail) {
         return new CertificateCheck(signatures, hasher).refusal(trail, key.publicKey()) == null;
     }
 
@@ -78,7 +78,7 @@ public final class Authority {
     }
 
     /** Returns why a passport is invalid at the current time, or null if it is valid. */
-    public Passport.@Nullable Flaw flaw(Passport passport) {
+    public Passport.@Nullable Flaw check(Passport passport) {
         return passport.flaw(key.publicKey(), clock.millis(), signatures, hasher);
     }
 

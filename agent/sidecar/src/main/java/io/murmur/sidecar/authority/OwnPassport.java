@@ -147,7 +147,7 @@ public final class OwnPassport {
                             + file);
         }
         return passport;
-}
+    }
 
     /** Returns the seconds until the passport expires, or 0 if there is none. Thread-safe. */
     public long secondsLeft() {

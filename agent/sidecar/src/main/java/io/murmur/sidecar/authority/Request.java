@@ -54,7 +54,7 @@ public record Request(Bytes key, String name, Bytes signature) {
     }
 
     /** Returns whether the signature matches the key. */
-    public boolean isGenuine(Hasher hasher) {
+    public boolean hasValidSignature(Hasher hasher) {
         return new VoteSignatures().isBy(key, subject(hasher), signature);
     }
 

@@ -140,7 +140,7 @@ public final class SwarmFile<T> {
     }
 
     /** Returns whether a file is of this kind, even if it is damaged. */
-    public boolean isIn(Path file) {
+    public boolean matches(Path file) {
         try {
             Bytes _ = bytes(file);
             return true;
@@ -170,7 +170,7 @@ public final class SwarmFile<T> {
      *
      * @throws FileAlreadyExistsException if the file exists; it is left unchanged
      */
-    public void createSecretly(Path file, T content) throws FileAlreadyExistsException, SwarmFileException {
+    public void createPrivate(Path file, T content) throws FileAlreadyExistsException, SwarmFileException {
         boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
         FileAttribute<?>[] attributes = posix
                 ? new FileAttribute<?>[] {

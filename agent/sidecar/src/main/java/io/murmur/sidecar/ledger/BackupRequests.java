@@ -1,7 +1,6 @@
 package io.murmur.sidecar.ledger;
 
 import io.murmur.config.ConfigDuration;
-import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.backup.BackupSource;
 import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.backup.LedgerRestore;
@@ -39,9 +38,7 @@ record BackupRequests(LedgerCalls calls, ApiRequest request) {
     private RestoreRequestDocument restoreRequest() throws ApiException {
         try {
             RestoreRequestDocument body = Json.readStrictly(request.body(), RestoreRequestDocument.class);
-            if (body == null
-                    || body.shardBytes() == null
-                    || body.shardBytes().contains(null)) {
+            if (body == null || body.shardBytes() == null || body.shardBytes().contains(null)) {
                 throw new IllegalArgumentException("shardBytes needs a number for each shard");
             }
             return body;

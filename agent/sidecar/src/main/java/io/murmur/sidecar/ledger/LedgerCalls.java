@@ -1,17 +1,13 @@
 package io.murmur.sidecar.ledger;
 
-import io.murmur.config.ConfigDuration;
 import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerException;
-import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.Documents;
-import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.ProblemKind;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -33,7 +29,7 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
     }
 
     /** Waits for the result, and records the latency. */
-    <T> T ask(Function<Ledger, CompletableFuture<T>> call) throws ApiException {
+    <T> T call(Function<Ledger, CompletableFuture<T>> call) throws ApiException {
         long startNanos = System.nanoTime();
         String error = "";
         try {
@@ -94,5 +90,4 @@ record LedgerCalls(LedgerHost host, Ledger ledger) {
         }
         return name;
     }
-
 }

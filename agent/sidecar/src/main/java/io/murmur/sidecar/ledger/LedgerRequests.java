@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 record LedgerRequests(LedgerCalls calls, ApiRequest request) {
     ApiResponse get() throws ApiException {
         String key = LedgerCalls.name(request);
-        LedgerValue found = calls.ask(ledger -> ledger.get(key));
+        LedgerValue found = calls.call(ledger -> ledger.get(key));
         if (!found.exists()) {
             throw new ApiException(Problem.notFound("the ledger has no such key"));
         }
@@ -62,7 +62,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
 
     private LedgerValue change(LedgerStep step) throws ApiException {
         List<LedgerStep> steps = LedgerSteps.guarded(request, step);
-        LedgerResult result = calls.ask(ledger -> ledger.transact(steps));
+        LedgerResult result = calls.call(ledger -> ledger.transact(steps));
         if (!result.committed()) {
             throw new ApiException(Problem.of(ProblemKind.PRECONDITION, result.reason()));
         }
@@ -71,7 +71,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
 
     ApiResponse transact() throws ApiException {
         List<LedgerStep> steps = LedgerSteps.read(request.body());
-        LedgerResult result = calls.ask(ledger -> ledger.transact(steps));
+        LedgerResult result = calls.call(ledger -> ledger.transact(steps));
         if (!result.committed()) {
             LedgerKeyDocument found = result(steps.get(result.refusedStep()), result.last());
             return ApiResponse.json(
@@ -109,7 +109,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         String after = text(Parameter.AFTER);
         String snapshot = text(LedgerRoutes.SNAPSHOT);
         if (snapshot.isEmpty()) {
-            return page(calls.ask(ledger -> ledger.list(prefix, after, limit)), null);
+            return page(calls.call(ledger -> ledger.list(prefix, after, limit)), null);
         }
         long id = snapshot.equals("new")
                 ? calls.administer(admin -> admin.snapshot(prefix))
@@ -130,7 +130,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
         String prefix = text(LedgerRoutes.PREFIX);
         String since =
                 Objects.requireNonNullElse(request.header(Parameter.LAST_EVENT_ID.name()), text(Parameter.SINCE));
-        LedgerWatch watch = calls.ask(ledger -> ledger.watch(prefix, since));
+        LedgerWatch watch = calls.call(ledger -> ledger.watch(prefix, since));
         return ApiResponse.stream(channel -> {
             LedgerStream stream = new LedgerStream(watch, new EventStream(channel));
             stream.start(heartbeatNanos);
@@ -152,7 +152,7 @@ record LedgerRequests(LedgerCalls calls, ApiRequest request) {
             throw new ApiException(Problem.badRequest("version must be the version of a write, at least 1"));
         }
         LedgerProof proof =
-                calls.ask(ledger -> version == null ? ledger.prove(key) : ledger.prove(key, Long.parseLong(version)));
+                calls.call(ledger -> version == null ? ledger.prove(key) : ledger.prove(key, Long.parseLong(version)));
         LedgerRoots.Anchor anchor = calls.host().roots().anchor(proof.root());
         if (anchor == null) {
             throw new ApiException(Problem.of(

@@ -32,7 +32,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feature {
     // The duration ranges repeat LedgerLimits, which must not be loaded while the ledger is disabled.
-    static final Parameter DEADLINE = Parameter.duration("deadline", "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`.", Duration.ofMillis(1), Duration.ofMinutes(1), null);
+    static final Parameter DEADLINE = Parameter.duration(
+            "deadline",
+            "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`.",
+            Duration.ofMillis(1),
+            Duration.ofMinutes(1),
+            null);
     static final Parameter PREFIX = Parameter.query("prefix", "Only ledger keys with this prefix.");
     static final Parameter SNAPSHOT = Parameter.query(
             "snapshot",
@@ -40,9 +45,12 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
                     + " a minute.");
     static final Parameter VERSION =
             Parameter.query("version", "The version of a write to prove, even if the key has changed since.");
-    static final Parameter TTL = Parameter.duration("ttl",
+    static final Parameter TTL = Parameter.duration(
+            "ttl",
             "How long the session lasts after each renewal, from `1s` to `1d`.",
-            Duration.ofSeconds(1), Duration.ofDays(1), "15s");
+            Duration.ofSeconds(1),
+            Duration.ofDays(1),
+            "15s");
     static final Parameter SESSION =
             new Parameter("session", false, "The id of the session. Required.", Parameter.Text.REQUIRED, null);
     static final Parameter LOCK_DELAY = Parameter.flag(
@@ -67,7 +75,12 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
 
     @Override
     public List<Route> routes() {
-        return Stream.of(keyRoutes(), collectionRoutes(), new BackupRoutes(node, host).all(), sessionRoutes(), lockRoutes())
+        return Stream.of(
+                        keyRoutes(),
+                        collectionRoutes(),
+                        new BackupRoutes(node, host).all(),
+                        sessionRoutes(),
+                        lockRoutes())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -196,7 +209,8 @@ public record LedgerRoutes(Node node, @Nullable LedgerHost host) implements Feat
                         .tells(LockDocument.class)
                         .refuses(READING),
                 Route.put("/v1/locks/{lock}", request -> locks(request).acquire())
-                        .does("Acquires a lock for a session. The body is a text that others can read while it is held.")
+                        .does(
+                                "Acquires a lock for a session. The body is a text that others can read while it is held.")
                         .takes(SESSION, PERMITS, Parameter.WAIT, DEADLINE)
                         .readsBytes()
                         .tells(PermitDocument.class)

@@ -73,7 +73,8 @@ final class LedgerSteps {
             case "add" -> rejectExtraFields(1, step, new LedgerStep.Add(key, required(step.amount(), "amount")));
             case "expect" -> rejectExtraFields(1, step, expectation(step));
             case "call" ->
-                rejectExtraFields(2, step, new LedgerStep.Call(required(step.machine(), "machine"), key, value(step, "value")));
+                rejectExtraFields(
+                        2, step, new LedgerStep.Call(required(step.machine(), "machine"), key, value(step, "value")));
             default -> throw new IllegalArgumentException("op must be get, put, delete, add, expect or call");
         };
     }

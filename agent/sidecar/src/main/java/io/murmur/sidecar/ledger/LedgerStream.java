@@ -56,7 +56,8 @@ final class LedgerStream implements ChangeStream {
     }
 
     private void send(List<LedgerWatch.Changed> changes) {
-        changes.forEach(change -> sendEvent("change", change.cursor(), Json.text(LedgerKeyDocument.of(change.value()))));
+        changes.forEach(
+                change -> sendEvent("change", change.cursor(), Json.text(LedgerKeyDocument.of(change.value()))));
         // Otherwise the client's last event id would expire while other keys change.
         if (!watch.cursor().equals(sentCursor) && System.nanoTime() - sentNanos >= PROGRESS_NANOS) {
             sendEvent("progress", watch.cursor(), "{}");
@@ -79,7 +80,8 @@ final class LedgerStream implements ChangeStream {
     private void fail(LedgerException failure) {
         boolean missed = failure.reason() == LedgerException.Reason.COMPACTED
                 || failure.reason() == LedgerException.Reason.INVALID;
-        sendEvent(missed ? "reset" : "unavailable",
+        sendEvent(
+                missed ? "reset" : "unavailable",
                 missed ? "" : watch.cursor(),
                 Json.text(new ResetDocument(failure.getMessage())));
         var _ = stream.channel()

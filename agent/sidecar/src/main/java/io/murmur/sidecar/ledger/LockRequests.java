@@ -1,7 +1,6 @@
 package io.murmur.sidecar.ledger;
 
 import io.murmur.ledger.api.Ledger;
-import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.ledger.api.LedgerLock;
 import io.murmur.ledger.api.LedgerSession;
 import io.murmur.protocol.wire.Bytes;
@@ -23,12 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles one request for a session or a lock. */
 record LockRequests(LedgerCalls calls, ApiRequest request) {
-    
 
     ApiResponse sessions() throws ApiException {
         return ApiResponse.json(
                 200,
-                new SessionsDocument(calls.ask(Ledger::sessions).stream()
+                new SessionsDocument(calls.call(Ledger::sessions).stream()
                         .map(SessionDocument::of)
                         .toList()));
     }
@@ -36,25 +34,25 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
     ApiResponse open(String owner) throws ApiException {
         Duration ttl = request.duration(LedgerRoutes.TTL);
         boolean lockDelay = Boolean.parseBoolean(request.choice(LedgerRoutes.LOCK_DELAY));
-        long session = calls.ask(ledger -> ledger.openSession(ttl, lockDelay));
+        long session = calls.call(ledger -> ledger.openSession(ttl, lockDelay));
         return ApiResponse.json(200, SessionDocument.of(new LedgerSession(session, owner, ttl)));
     }
 
     ApiResponse renew() throws ApiException {
         long session = session(LedgerCalls.name(request));
-        return ApiResponse.json(200, SessionDocument.of(calls.ask(ledger -> ledger.renewSession(session))));
+        return ApiResponse.json(200, SessionDocument.of(calls.call(ledger -> ledger.renewSession(session))));
     }
 
     ApiResponse end() throws ApiException {
         long session = session(LedgerCalls.name(request));
         boolean force = Boolean.parseBoolean(request.choice(LedgerRoutes.FORCE));
-        calls.ask(ledger -> force ? ledger.closeSession(session) : ledger.revokeSession(session));
+        calls.call(ledger -> force ? ledger.closeSession(session) : ledger.revokeSession(session));
         return ApiResponse.nothing();
     }
 
     ApiResponse holders() throws ApiException {
         String name = LedgerCalls.name(request);
-        LedgerLock lock = calls.ask(ledger -> ledger.lock(name));
+        LedgerLock lock = calls.call(ledger -> ledger.lock(name));
         return ApiResponse.json(
                 200,
                 new LockDocument(
@@ -86,7 +84,7 @@ record LockRequests(LedgerCalls calls, ApiRequest request) {
     ApiResponse release() throws ApiException {
         String name = LedgerCalls.name(request);
         long session = session(request.sent(LedgerRoutes.SESSION));
-        calls.ask(ledger -> ledger.release(name, session));
+        calls.call(ledger -> ledger.release(name, session));
         return ApiResponse.nothing();
     }
 

@@ -38,10 +38,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The routes for questions, voters and revocations. */
-public record DecisionRoutes(QuestionRequests questions, Voters voters, Revocations revocations) implements Feature {
+public record DecisionRoutes(QuestionRequests questions, VoterRequests voters, RevocationRequests revocations)
+        implements Feature {
     public static DecisionRoutes of(Node node, Entries entries) {
         return new DecisionRoutes(
-                new QuestionRequests(node, entries), new Voters(node, entries), new Revocations(node, entries));
+                new QuestionRequests(node, entries),
+                new VoterRequests(node, entries),
+                new RevocationRequests(node, entries));
     }
 
     @Override
@@ -65,8 +68,7 @@ public record DecisionRoutes(QuestionRequests questions, Voters voters, Revocati
                         .refuses(NO_AUTHORITY, NO_VOTERS, QUESTIONS),
                 Route.get(
                                 "/v1/questions/{question}",
-                                request -> ApiResponse.json(
-                                        200, questions.read(id(request), request.duration(WAIT))))
+                                request -> ApiResponse.json(200, questions.read(id(request), request.duration(WAIT))))
                         .does("Shows a question, and its result if it has one.")
                         .takes(WAIT)
                         .tells(QuestionDocument.class)
@@ -119,10 +121,10 @@ public record DecisionRoutes(QuestionRequests questions, Voters voters, Revocati
                         .refuses(NO_AUTHORITY, FORGED, FOUNDED),
                 Route.post(
                                 "/v1/revocations",
-                                request -> ApiResponse.json(200, revocations.publish(request.body(), request.creation())))
+                                request ->
+                                        ApiResponse.json(200, revocations.publish(request.body(), request.creation())))
                         .needs(AccessRole.ADMIN)
-                        .does(
-                                "Publishes a revocation. The body is a file that `murmur ca revoke` writes.")
+                        .does("Publishes a revocation. The body is a file that `murmur ca revoke` writes.")
                         .readsBytes()
                         .tells(RevocationDocument.class)
                         .writesEntries()

@@ -109,7 +109,8 @@ final class QuestionFinder {
         VoterSet voters = epochOf(view, certificate).epoch().voterSet();
         SignedEpoch current = view.founding();
         boolean sameVoters = current != null
-                && current.epoch().naming() == epochOf(view, certificate).epoch().naming();
+                && current.epoch().naming()
+                        == epochOf(view, certificate).epoch().naming();
         List<Long> weights = new ArrayList<>();
         for (int choice = 1; choice <= names.size(); choice++) {
             weights.add(result.weight(choice, voters));

@@ -43,27 +43,25 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles the requests that ask, read, answer and cancel questions. */
 final class QuestionRequests {
-    
 
     private final Node node;
     private final Entries entries;
-    private final VotingNeeds needs;
+    private final VotingPreconditions needs;
 
     QuestionRequests(Node node, Entries entries) {
         this.node = node;
         this.entries = entries;
-        this.needs = new VotingNeeds(node);
+        this.needs = new VotingPreconditions(node);
     }
 
-
     QuestionsDocument list() throws ApiException {
-        needs.authority();
+        needs.requireAuthority();
         return QuestionFinder.describe(node.decisions().view());
     }
 
     /** Returns a question, after waiting up to {@code wait} for its result. */
     QuestionDocument read(String id, Duration wait) throws ApiException {
-        needs.authority();
+        needs.requireAuthority();
         if (wait.isPositive()) {
             await(id, wait.toNanos());
         }
@@ -105,7 +103,7 @@ final class QuestionRequests {
     }
 
     QuestionDocument ask(byte[] body, Creation creation) throws ApiException {
-        needs.voters();
+        needs.requireVoters();
         AskDocument asked = read(body, AskDocument.class);
         List<String> choices = asked.choices() == null ? Question.YES_OR_NO : asked.choices();
         validate(asked.text(), choices);
@@ -170,7 +168,7 @@ final class QuestionRequests {
 
     /** Withdraws a question. The voters must agree on the cancellation, so the result follows later. */
     QuestionDocument cancel(String id, Creation creation) throws ApiException {
-        needs.voters();
+        needs.requireVoters();
         DecisionView view = node.decisions().view();
         Open open = findOpen(view, id);
         AskedQuestion asked = open.poll().asked();
@@ -187,9 +185,8 @@ final class QuestionRequests {
         return QuestionFinder.describe(view, open);
     }
 
-
     QuestionDocument answer(String id, byte[] body) throws ApiException {
-        needs.voters();
+        needs.requireVoters();
         if (node.view().lifecycle() == Lifecycle.SILENT) {
             throw new ApiException(Entries.silent());
         }
@@ -228,8 +225,10 @@ final class QuestionRequests {
             case NO_SUCH_QUESTION -> Problem.of(ProblemKind.CLOSED, "the result preceded this answer");
             case NO_SUCH_CHOICE -> Problem.badRequest("the question has no such choice");
             case NOT_A_VOTER -> Problem.of(ProblemKind.NOT_A_VOTER, "answer at an agent that is a voter");
-            case BARRED -> Problem.of(ProblemKind.NOT_A_VOTER, "it has lost its vote; `murmur voters` shows until when");
-            case ANSWERED -> Problem.of(ProblemKind.ANSWERED, "it has already given a different answer, which is final");
+            case BARRED ->
+                Problem.of(ProblemKind.NOT_A_VOTER, "it has lost its vote; `murmur voters` shows until when");
+            case ANSWERED ->
+                Problem.of(ProblemKind.ANSWERED, "it has already given a different answer, which is final");
             case NOT_SAVED ->
                 Problem.of(
                         ProblemKind.NOT_SAVED,
@@ -237,9 +236,8 @@ final class QuestionRequests {
         };
     }
 
-
     CertificateDocument certificate(String id) throws ApiException {
-        needs.voters();
+        needs.requireVoters();
         DecisionView view = node.decisions().view();
         if (!(find(view, id) instanceof Closed closed)) {
             throw new ApiException(Problem.notFound("the question has no result yet"));
@@ -248,12 +246,12 @@ final class QuestionRequests {
         if (asked == null) {
             throw new ApiException(Problem.notFound("this agent does not know the text of the question"));
         }
-        EpochTrail trail = VotingNeeds.requireTrail(view, closed.certificate().block().epoch());
+        EpochTrail trail = VotingPreconditions.requireTrail(
+                view, closed.certificate().block().epoch());
         DecisionProof proof =
                 new DecisionProof(trail, asked.key(), asked.question().encode(), closed.certificate());
         return new CertificateDocument(SwarmFile.CERTIFICATE.text(proof));
     }
-
 
     private static <T> T read(byte[] body, Class<T> type) throws ApiException {
         try {
@@ -276,5 +274,4 @@ final class QuestionRequests {
             case null, default -> false;
         };
     }
-
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * random certificates.
  */
 class CertificatePageTest {
-    private final StrangersChecker independent = new StrangersChecker();
+    private final IndependentVerifier independent = new IndependentVerifier();
     private final String page = Files.readString(Page.root().resolve("docs/internals/protocol/certificates.md"));
     private final String example = page.substring(page.indexOf("## Example"));
 
@@ -49,8 +49,8 @@ class CertificatePageTest {
 
     @Test
     void theExampleIsAcceptedWithTheValuesThatThePageGives() {
-        byte[] record = StrangersChecker.unwrap(example, "CERTIFICATE");
-        byte[] authority = StrangersChecker.unwrap(example, "AUTHORITY PUBLIC KEY");
+        byte[] record = IndependentVerifier.unwrap(example, "CERTIFICATE");
+        byte[] authority = IndependentVerifier.unwrap(example, "AUTHORITY PUBLIC KEY");
         assertEquals("roll out v2: accept", independent.check(record, authority));
         assertEquals("roll out v2: accept", murmurVerdict(record, authority));
         independent.values.forEach((name, value) ->
@@ -79,8 +79,8 @@ class CertificatePageTest {
 
     @Test
     void changingAnyByteOfTheExampleInvalidatesIt() {
-        byte[] record = StrangersChecker.unwrap(example, "CERTIFICATE");
-        byte[] authority = StrangersChecker.unwrap(example, "AUTHORITY PUBLIC KEY");
+        byte[] record = IndependentVerifier.unwrap(example, "CERTIFICATE");
+        byte[] authority = IndependentVerifier.unwrap(example, "AUTHORITY PUBLIC KEY");
         for (int at = 0; at < record.length; at++) {
             byte[] changed = record.clone();
             changed[at] ^= (byte) (1 << (at % 8));

@@ -63,7 +63,8 @@ class OwnPassportTest {
         assertEquals("", trouble(), "the first poll reports nothing");
         assertNull(own.look());
         assertEquals(
-                "there is no file " + file + "; run `murmur ca issue` on this agent's request, and install the passport there",
+                "there is no file " + file
+                        + "; run `murmur ca issue` on this agent's request, and install the passport there",
                 trouble());
         assertEquals(0, own.secondsLeft());
 
@@ -158,7 +159,9 @@ class OwnPassportTest {
             }
             assertEquals(2, lines.seen().size());
             assertTrue(
-                    lines.seen().getFirst().startsWith("WARNING the agent's passport expires at 2027-01-31T00:00:00Z: "),
+                    lines.seen()
+                            .getFirst()
+                            .startsWith("WARNING the agent's passport expires at 2027-01-31T00:00:00Z: "),
                     lines.seen().toString());
         }
     }

@@ -1,27 +1,21 @@
 package io.murmur.sidecar.ledger;
 
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LedgerDocuments.LedgerStatusDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.ShardDocument;
 import io.murmur.sidecar.ledger.LocalLedger.Ran;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -103,7 +97,9 @@ class LedgerChaosIT {
         countLines("has moved from", "has received a snapshot", "left open", "No space left");
         System.out.println("after all five were killed: " + counts);
         assertEquals(HISTORIES, counts.get("linearizable"));
-        assertTrue(counts.getOrDefault("falsified: Illegal", 0) > HISTORIES / 2, "too few histories can reveal a stale read");
+        assertTrue(
+                counts.getOrDefault("falsified: Illegal", 0) > HISTORIES / 2,
+                "too few histories can reveal a stale read");
         assertEquals(0, counts.getOrDefault("falsified: Ok", 0), "the checker accepts a stale read");
         assertTrue(counts.getOrDefault("under a lock", 0) > HISTORIES, "the lock is rarely acquired");
         assertTrue(

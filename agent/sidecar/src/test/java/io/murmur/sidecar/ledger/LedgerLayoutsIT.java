@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,10 +34,12 @@ class LedgerLayoutsIT {
             swarm.awaitLeaders();
             List<String> pair = new ArrayList<>();
             Eventually.until(() -> {
- pair.clear();
- names.stream().filter(name -> swarm.agent(name).node().view().roster().live() == 2).forEach(pair::add);
- return pair.size() == 2;
- });
+                pair.clear();
+                names.stream()
+                        .filter(name -> swarm.agent(name).node().view().roster().live() == 2)
+                        .forEach(pair::add);
+                return pair.size() == 2;
+            });
             Ledger doomed =
                     requireNonNull(swarm.agent(pair.getFirst()).ledger()).ledger();
             long session = doomed.openSession(Duration.ofHours(1)).join();

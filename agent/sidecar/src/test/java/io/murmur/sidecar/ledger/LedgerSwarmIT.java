@@ -201,8 +201,8 @@ class LedgerSwarmIT {
 
     private static Stream<Told> spans(String name) {
         return receiver.spans().stream()
-                .filter(exported ->
-                        exported.trace().equals(TRACE) && exported.span().getName().equals(name));
+                .filter(exported -> exported.trace().equals(TRACE)
+                        && exported.span().getName().equals(name));
     }
 
     @Test

@@ -7,14 +7,12 @@ import io.murmur.ledger.api.Ledger;
 import io.murmur.ledger.api.LedgerLimits;
 import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +21,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.locks.LockSupport;
 
 /** In-process agents with a ledger of three shards. Every founder has a replica of every shard. */
 public final class LocalLedger implements AutoCloseable {

@@ -1,24 +1,15 @@
 package io.murmur.sidecar.ledger;
 
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.ledger.LocalLedger.Ran;
 import io.murmur.sidecar.ledger.LockDocuments.LockDocument;
 import io.murmur.sidecar.process.Processes;
-import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.testing.Program;
-import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -82,7 +73,10 @@ class LockFailoverIT {
             holders += handOver("round" + round, fault, hosts.getFirst(), hosts.getLast());
             System.out.printf(
                     "%s of %s: no overlap, %d holders so far, %d ms%n",
-                    fault, hosts.getFirst().name(), holders, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+                    fault,
+                    hosts.getFirst().name(),
+                    holders,
+                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
         }
     }
 

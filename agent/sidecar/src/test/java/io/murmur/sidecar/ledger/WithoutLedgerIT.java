@@ -39,6 +39,7 @@ class WithoutLedgerIT {
 
         List<String> loaded = Files.readAllLines(folder.resolve("classes"));
         assertTrue(loaded.stream().anyMatch(line -> line.startsWith(Sidecar.class.getName())));
-        assertEquals(List.of(), loaded.stream().filter(LEDGER_CLASS.asPredicate()).toList());
+        assertEquals(
+                List.of(), loaded.stream().filter(LEDGER_CLASS.asPredicate()).toList());
     }
 }

@@ -78,7 +78,9 @@ class KilledVotersIT {
             URI health = URI.create("http://" + api(voter) + "/v1/health");
             agents.get(voter).awaitAnswer(health);
             agents.get(voter)
-                    .await("every agent sees all members", () -> get(health).path("members").asInt() == VOTERS);
+                    .await(
+                            "every agent sees all members",
+                            () -> get(health).path("members").asInt() == VOTERS);
         }
         return agents;
     }

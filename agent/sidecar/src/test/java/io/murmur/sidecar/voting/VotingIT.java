@@ -16,9 +16,9 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.VoteSignatures;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ class VotingIT {
             vote(swarm, QUORUM - 1, QUORUM, id);
             Path file = folder.resolve("v2.certificate");
             for (int agent = 0; agent < VOTERS; agent++) {
-                String output = swarm.done(agent, "decisions", id, "--wait=60s", "--out=" + file);
+                String output = swarm.succeedAt(agent, "decisions", id, "--wait=60s", "--out=" + file);
                 assertTrue(output.startsWith("roll out v2: accept (accept 5, "), output);
                 String verdict = VotingSwarm.succeed("verify", file.toString(), "--authority=" + swarm.authorityFile());
                 assertTrue(verdict.startsWith("verified") && verdict.contains("roll out v2"), verdict);
@@ -65,9 +65,9 @@ class VotingIT {
             swarm.kill(3);
             swarm.await(() -> node.view().roster().live() == 2);
             tick(new QuorumTrouble(node.troubles()), node, QuorumTrouble.UNREACHABLE_SECONDS, 0);
-            String health = swarm.done(0, "health");
+            String health = swarm.succeedAt(0, "health");
             assertTrue(health.contains("quorum: the reachable voters hold no quorum"), health);
-            String voters = swarm.done(0, "voters");
+            String voters = swarm.succeedAt(0, "voters");
             assertEquals(
                     2,
                     voters.lines()
@@ -78,7 +78,7 @@ class VotingIT {
 
             swarm.start();
             swarm.await(() -> node.troubles().reason(Trouble.QUORUM).isEmpty());
-            assertTrue(swarm.done(0, "voters").contains("hold a quorum: yes"));
+            assertTrue(swarm.succeedAt(0, "voters").contains("hold a quorum: yes"));
         }
     }
 
@@ -111,7 +111,7 @@ class VotingIT {
 
     private static void vote(VotingSwarm swarm, int from, int to, String id) {
         for (int voter = from; voter < to; voter++) {
-            swarm.done(voter, "vote", id.substring(0, 12), "accept");
+            swarm.succeedAt(voter, "vote", id.substring(0, 12), "accept");
         }
     }
 
@@ -177,11 +177,11 @@ class VotingIT {
                     "revoke",
                     swarm.passport(1).toString());
             String id = HexFormat.of().toHexDigits(swarm.node(1).self().id());
-            assertEquals("the passport of agent " + id + " is revoked", swarm.done(0, "revoke", file));
+            assertEquals("the passport of agent " + id + " is revoked", swarm.succeedAt(0, "revoke", file));
             swarm.await(() -> swarm.nodes().stream()
                     .allMatch(node -> passports(swarm, node).isRevoked(revoked)));
             long version = revocation(swarm.node(0)).version();
-            swarm.done(0, "revoke", file);
+            swarm.succeedAt(0, "revoke", file);
             assertEquals(version, revocation(swarm.node(0)).version(), "it is already published");
         }
     }
@@ -224,20 +224,21 @@ class VotingIT {
                     "The request makes no sense",
                     "found",
                     swarm.authorityFile().toString());
-            String output = swarm.done(0, "found", founding.toString());
+            String output = swarm.succeedAt(0, "found", founding.toString());
             assertTrue(output.contains("nothing is decided if one voter fails"), output);
             assertRejected(swarm, 0, "The request makes no sense", "propose", "anything", "--until=yesterday");
             assertRejected(swarm, 0, "The request makes no sense", "propose", "anything", "--choice=one", "--until=1m");
             assertRejected(swarm, 0, "The request makes no sense: text", "propose", "caf\uFFFD", "--until=1m");
             String id = swarm.ask(3, "roll out v2");
             assertRejected(swarm, 3, "The agent is no voter", "vote", id, "accept");
-            assertRejected(swarm, 0, "The request makes no sense: the choices are: accept, reject", "vote", id, "maybe");
+            assertRejected(
+                    swarm, 0, "The request makes no sense: the choices are: accept, reject", "vote", id, "maybe");
             assertRejected(swarm, 0, "There is nothing here", "vote", "ffffffffffffffffff", "accept");
             assertRejected(swarm, 0, "The key belongs to another agent", "cancel", id);
-            swarm.done(3, "cancel", id);
+            swarm.succeedAt(3, "cancel", id);
             assertEquals(QuestionOutcome.CANCELLED, swarm.result(id).outcome());
             assertRejected(swarm, 0, "The question has a result", "vote", id, "accept");
-            assertTrue(swarm.done(0, "decisions").contains("cancelled"));
+            assertTrue(swarm.succeedAt(0, "decisions").contains("cancelled"));
         }
     }
 
@@ -245,12 +246,13 @@ class VotingIT {
     void aChoiceNamedLikeAStatusIsQuotedAndTheDeadlineIsCapped() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 1)) {
             swarm.found(1);
-            String id = swarm.done(0, "propose", "the order?", "--choice=cancelled", "--choice=sent", "--until=9999d");
+            String id =
+                    swarm.succeedAt(0, "propose", "the order?", "--choice=cancelled", "--choice=sent", "--until=9999d");
             Question asked =
                     swarm.node(0).decisions().view().open().getFirst().asked().question();
-            swarm.done(0, "vote", id, "cancelled");
+            swarm.succeedAt(0, "vote", id, "cancelled");
 
-            String output = swarm.done(0, "decisions", id, "--wait=60s");
+            String output = swarm.succeedAt(0, "decisions", id, "--wait=60s");
 
             assertTrue(output.startsWith("the order?: the choice \"cancelled\" ("), output);
             assertTrue(asked.endMillis() < System.currentTimeMillis() + Question.OPEN_MILLIS_MAX + 1_000);
@@ -287,9 +289,9 @@ class VotingIT {
                     "--after=" + first,
                     "--out=" + next,
                     swarm.passport(1).toString());
-            swarm.done(0, "found", next.toString());
+            swarm.succeedAt(0, "found", next.toString());
             swarm.await(() -> swarm.node(1).decisions().view().self() == 0);
-            swarm.done(1, "voters", "--out=" + current);
+            swarm.succeedAt(1, "voters", "--out=" + current);
             Path after = certificate(swarm, 1, "after");
 
             assertEquals(0, verify(swarm, before, first).code());
@@ -320,7 +322,7 @@ class VotingIT {
                     "--out=" + next,
                     swarm.passport(0).toString());
 
-            String output = swarm.done(0, "found", next.toString());
+            String output = swarm.succeedAt(0, "found", next.toString());
 
             assertTrue(output.contains("once a quorum of the current voters agrees"), output);
         }
@@ -329,14 +331,13 @@ class VotingIT {
     private Path certificate(VotingSwarm swarm, int voter, String text) throws InterruptedException {
         String id = swarm.ask(voter, text);
         Path file = folder.resolve(text + ".certificate");
-        swarm.done(voter, "vote", id, "accept");
-        swarm.done(voter, "decisions", id, "--wait=60s", "--out=" + file);
+        swarm.succeedAt(voter, "vote", id, "accept");
+        swarm.succeedAt(voter, "decisions", id, "--wait=60s", "--out=" + file);
         return file;
     }
 
     private static Ran verify(VotingSwarm swarm, Path certificate, Path voters) {
-        return Ran.of(
-                "verify", certificate.toString(), "--authority=" + swarm.authorityFile(), "--voters=" + voters);
+        return Ran.of("verify", certificate.toString(), "--authority=" + swarm.authorityFile(), "--voters=" + voters);
     }
 
     private static void assertRejected(VotingSwarm swarm, int agent, String why, String... words) {

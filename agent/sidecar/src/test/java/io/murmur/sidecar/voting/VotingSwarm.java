@@ -3,30 +3,24 @@ package io.murmur.sidecar.voting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.murmur.config.ConfigReader;
 import io.murmur.hierarchical.voting.agreement.QuestionResult;
 import io.murmur.hierarchical.voting.proof.Certificate;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.authority.AuthorityKey;
-import io.murmur.sidecar.cli.Murmur;
+import io.murmur.sidecar.ledger.LocalLedger.Ran;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.Observer;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.ledger.LocalLedger.Ran;
 import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -39,14 +33,10 @@ public final class VotingSwarm implements AutoCloseable {
     private final @Nullable Sidecar[] agents;
     private final Object changed = new Object();
 
-    
-
-    
-
     VotingSwarm(Path folder, int agents) {
         this.folder = folder;
         this.agents = new @Nullable Sidecar[agents];
-        
+
         succeed("ca", "init", "--out=" + folder);
     }
 
@@ -101,13 +91,13 @@ public final class VotingSwarm implements AutoCloseable {
     /** Publishes the first voter set at one agent, and waits until all have it. */
     void found(int voters) throws Exception {
         start();
-        done(0, "found", founding(voters, folder).toString());
+        succeedAt(0, "found", founding(voters, folder).toString());
         await(() -> nodes().stream().allMatch(node -> node.decisions().view().founding() != null));
     }
 
     /** Proposes a question at an agent, and waits until all have it. */
     String ask(int agent, String text) throws InterruptedException {
-        String id = done(agent, "propose", text, "--until=10m");
+        String id = succeedAt(agent, "propose", text, "--until=10m");
         await(() -> nodes().stream()
                 .allMatch(node -> node.decisions().view().open().stream()
                         .anyMatch(poll -> poll.asked().id().hex().equals(id))));
@@ -155,7 +145,6 @@ public final class VotingSwarm implements AutoCloseable {
             }
         }
     }
-
 
     private String settings(int agent) {
         return "{agent: {name: agent-%d}, security: {authority: '%s', passport: '%s'}, store: {dataDir: '%s'}}"
@@ -210,14 +199,13 @@ public final class VotingSwarm implements AutoCloseable {
         }
     }
 
-
     /** Runs a command that needs no agent, asserts that it succeeds, and returns its output. */
     public static String succeed(String... words) {
         return Ran.of(words).done();
     }
 
     /** Runs a command against an agent, asserts that it succeeds, and returns its output. */
-    String done(int agent, String... words) {
+    String succeedAt(int agent, String... words) {
         return command(agent, words).done();
     }
 

@@ -67,8 +67,8 @@ final class AdminCommands {
 
         @Override
         public Integer call() {
-            LockDocument lock = show(
-                    client().get("/v1/locks/" + Client.escaped(name)), LockDocument.class, Holders::print);
+            LockDocument lock =
+                    show(client().get("/v1/locks/" + Client.escaped(name)), LockDocument.class, Holders::print);
             return lock.holders().isEmpty() ? Failure.NO : 0;
         }
 
@@ -93,7 +93,9 @@ final class AdminCommands {
                         "Revoke this session first. A lock held by `murmur lock` is released once its command has stopped or its TTL has expired.")
         private @Nullable String revoked;
 
-        @Option(names = "--force", description = "With --end: release the locks immediately, even if their holder is still running.")
+        @Option(
+                names = "--force",
+                description = "With --end: release the locks immediately, even if their holder is still running.")
         private boolean force;
 
         @Override

@@ -8,7 +8,6 @@ import io.murmur.ledger.raft.RaftHost;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Shown;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.http.Json;
@@ -56,7 +55,10 @@ final class BackupCommands {
             BackupFile.Description backup = verify
                     ? BackupFile.read(file, _ -> {})
                     : BackupFile.write(file, this::download).description();
-            out().println(json() ? Json.text(backup) : file + (verify ? " is intact: " : " written: ") + backup.summary());
+            out().println(
+                            json()
+                                    ? Json.text(backup)
+                                    : file + (verify ? " is intact: " : " written: ") + backup.summary());
             return 0;
         }
 
@@ -65,7 +67,9 @@ final class BackupCommands {
         }
     }
 
-    @Command(name = "restore", description = "Load a backup into a running ledger, which serves no keys until the restore finishes.")
+    @Command(
+            name = "restore",
+            description = "Load a backup into a running ledger, which serves no keys until the restore finishes.")
     static final class Restore extends ApiCommand {
         private static final String PATH = "/v1/ledger-restores";
         private static final int FRAMES_IN_FLIGHT = 4;
@@ -80,8 +84,9 @@ final class BackupCommands {
         @Option(
                 names = "--margin",
                 paramLabel = "N",
-                description = "Raise versions and fencing tokens by this much. It must exceed the number of writes and lock"
-                        + " requests since the backup (default: ${DEFAULT-VALUE}).")
+                description =
+                        "Raise versions and fencing tokens by this much. It must exceed the number of writes and lock"
+                                + " requests since the backup (default: ${DEFAULT-VALUE}).")
         private long margin = 1_000_000_000;
 
         /** The output of {@code --json}. */
@@ -91,7 +96,8 @@ final class BackupCommands {
         public Integer call() {
             Client client = client();
             long[] shardBytes = new long[shards(client)];
-            BackupFile.Description backup = BackupFile.read(file, frame -> LedgerRestore.weigh(frame.rows(), shardBytes));
+            BackupFile.Description backup =
+                    BackupFile.read(file, frame -> LedgerRestore.weigh(frame.rows(), shardBytes));
             RestoreDocument started = start(client, backup, shardBytes);
             String path = PATH + "/" + started.restore();
             try {
@@ -168,7 +174,8 @@ final class BackupCommands {
                 names = "--from",
                 paramLabel = "DIR",
                 required = true,
-                description = "The data directory of a stopped agent, or its subdirectory `ledger`. Pass all that you have.")
+                description =
+                        "The data directory of a stopped agent, or its subdirectory `ledger`. Pass all that you have.")
         private List<Path> directories = List.of();
 
         @Option(names = "--machine", paramLabel = "JAR", description = "A jar from `ledger.machines`. May be repeated.")
@@ -227,7 +234,8 @@ final class BackupCommands {
         private static void print(LedgerRecovery.ShardReport shard, PrintWriter out) {
             if (shard.source().isEmpty()) {
                 out.println("shard " + shard.shard() + ": no usable copy");
-                out.println("  lost: all its keys and its counter, so restore with a margin above every version and token it issued");
+                out.println(
+                        "  lost: all its keys and its counter, so restore with a margin above every version and token it issued");
             } else {
                 out.println("shard " + shard.shard() + ": " + shard.rows() + " keys and records from " + shard.source()
                         + " (usable copies: " + shard.copies() + ")");
@@ -244,8 +252,9 @@ final class BackupCommands {
 
     @Command(
             name = "erase",
-            description = "Remove deleted and overwritten values from the files of all replicas now. Exits with 1 unless"
-                    + " all confirm.")
+            description =
+                    "Remove deleted and overwritten values from the files of all replicas now. Exits with 1 unless"
+                            + " all confirm.")
     static final class Erase extends ApiCommand {
         @Option(
                 names = "--wait",
@@ -258,7 +267,8 @@ final class BackupCommands {
             String response = client().post(
                             "/v1/ledger-erasures?deadline=" + Client.escaped(wait), new byte[0], Duration.ofMinutes(2));
             if (!show(response, ErasureDocument.class, Erase::print).complete()) {
-                throw new Failure(Failure.NO, "not every replica has confirmed, so deleted values may still be on a disk");
+                throw new Failure(
+                        Failure.NO, "not every replica has confirmed, so deleted values may still be on a disk");
             }
             return 0;
         }

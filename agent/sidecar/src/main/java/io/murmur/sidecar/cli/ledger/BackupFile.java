@@ -15,8 +15,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.function.Consumer;
 
 /** Reads and writes local backup files. */
@@ -46,8 +44,7 @@ final class BackupFile {
     /** A completed backup, and the value that its {@link Content} returned. */
     record Written<T>(Description description, T result) {}
 
-    
-/** Reads and verifies a backup. */
+    /** Reads and verifies a backup. */
     static Description read(Path file, Consumer<BackupFrame.Rows> rows) {
         try (InputStream in = Files.newInputStream(file)) {
             return describe(BackupReader.read(in, rows));

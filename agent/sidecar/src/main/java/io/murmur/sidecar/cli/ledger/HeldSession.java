@@ -46,8 +46,9 @@ final class HeldSession implements AutoCloseable {
                 throw e;
             }
             HeldSession session = new HeldSession(client, client.post(path, new byte[0]), false);
-            System.err.println("murmur: this agent does not support lock delays, so the lock may be released before the command has"
-                    + " stopped; upgrade the agent");
+            System.err.println(
+                    "murmur: this agent does not support lock delays, so the lock may be released before the command has"
+                            + " stopped; upgrade the agent");
             return session;
         }
     }

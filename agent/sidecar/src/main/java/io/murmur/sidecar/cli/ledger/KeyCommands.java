@@ -11,7 +11,6 @@ import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeysDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.StepDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.TransactionDocument;
 import io.murmur.sidecar.ledger.LedgerDocuments.TransactionResultDocument;
-import java.awt.Shape;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -32,10 +31,17 @@ final class KeyCommands {
         @Parameters(index = "0", paramLabel = "KEY")
         private String key = "";
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value as text. See also --file.")
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "VALUE",
+                description = "The value as text. See also --file.")
         private @Nullable String value;
 
-        @Option(names = "--file", paramLabel = "FILE", description = "Read the value from a file; - for standard input.")
+        @Option(
+                names = "--file",
+                paramLabel = "FILE",
+                description = "Read the value from a file; - for standard input.")
         private @Nullable String file;
 
         @Option(
@@ -49,8 +55,9 @@ final class KeyCommands {
             if ((value == null) == (file == null)) {
                 throw new Failure(Failure.MISUSE, "put needs either a VALUE or --file");
             }
-            byte[] bytes =
-                    value == null ? new InputFile(String.valueOf(file)).bytes() : value.getBytes(StandardCharsets.UTF_8);
+            byte[] bytes = value == null
+                    ? new InputFile(String.valueOf(file)).bytes()
+                    : value.getBytes(StandardCharsets.UTF_8);
             show(
                     client().put(path(key), bytes, expecting(version)),
                     LedgerKeyDocument.class,
@@ -170,7 +177,9 @@ final class KeyCommands {
                 try {
                     return client().get(pagePath(after) + "&snapshot=" + snapshot);
                 } catch (Failure e) {
-                    spec.commandLine().getErr().println("murmur: the pages are not from one snapshot: " + e.getMessage());
+                    spec.commandLine()
+                            .getErr()
+                            .println("murmur: the pages are not from one snapshot: " + e.getMessage());
                 }
             }
             return client().get(pagePath(after));
@@ -197,7 +206,10 @@ final class KeyCommands {
         public Integer call() {
             InputFile input = new InputFile(file);
             String text = input.text();
-            var _ = InputFile.parse(input, text, TransactionDocument.class); // Validated here, because the agent's error could not name the file.
+            var _ = InputFile.parse(
+                    input,
+                    text,
+                    TransactionDocument.class); // Validated here, because the agent's error could not name the file.
             return transact(
                     this,
                     text.getBytes(StandardCharsets.UTF_8),
@@ -216,7 +228,7 @@ final class KeyCommands {
     /** Formats a key as one human-readable line. */
     static String format(LedgerKeyDocument key) {
         if (key.value() != null || key.valueBase64() != null) {
-            return key.key() + " = " + Documents.printer(key.bytes());
+            return key.key() + " = " + Documents.forPeople(key.bytes());
         }
         return key.key() + (key.version() == 0 ? " is missing" : ", version " + key.version());
     }
@@ -226,9 +238,9 @@ final class KeyCommands {
     }
 
     /** Sends a transaction and prints its results. Fails if it is rejected. */
-    private static int transact(ApiCommand command, byte[] body, Shape<List<LedgerKeyDocument>> printer) {
-        TransactionResultDocument result =
-                command.show(command.client().post("/v1/ledger", body), TransactionResultDocument.class, (response, out) -> {
+    private static int transact(ApiCommand command, byte[] body, ApiCommand.Shape<List<LedgerKeyDocument>> printer) {
+        TransactionResultDocument result = command.show(
+                command.client().post("/v1/ledger", body), TransactionResultDocument.class, (response, out) -> {
                     if (response.committed()) {
                         printer.print(response.results(), out);
                     }

@@ -1,16 +1,6 @@
 package io.murmur.sidecar.cli.ledger;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
-import io.murmur.sidecar.cli.base.Client;
-import io.murmur.sidecar.cli.base.Failure;
-import io.murmur.sidecar.http.Documents;
-import io.murmur.sidecar.ledger.LedgerDocuments.LedgerKeyDocument;
-import io.murmur.sidecar.ledger.LedgerDocuments.TransactionResultDocument;
-import java.awt.Shape;
-import java.io.PrintWriter;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -40,9 +30,4 @@ public final class LedgerCommand extends ApiCommand {
     public Integer call() {
         return AdminCommands.Status.show(this);
     }
-
-
-
-
-
 }

@@ -90,7 +90,8 @@ final class LedgerWatchCommand extends ApiCommand {
 
     private Failure cutOff(String reason) {
         return new Failure(
-                Failure.UNREACHABLE, "the watch is cut off: " + reason + "; resume it at any agent with --since " + since);
+                Failure.UNREACHABLE,
+                "the watch is cut off: " + reason + "; resume it at any agent with --since " + since);
     }
 
     private void follow(BufferedReader lines) throws IOException {
@@ -121,8 +122,8 @@ final class LedgerWatchCommand extends ApiCommand {
             show(
                     data,
                     LedgerKeyDocument.class,
-                    (key, out) -> out.println(
-                            key.version() == 0 ? "delete " + key.key() : "put " + KeyCommands.format(key)));
+                    (key, out) ->
+                            out.println(key.version() == 0 ? "delete " + key.key() : "put " + KeyCommands.format(key)));
         }
     }
 }

@@ -47,7 +47,10 @@ public final class LockCommand extends ApiCommand {
             description = "Give up after this time, from 0s to 1h (default: never).")
     private @Nullable String wait;
 
-    @Option(names = "--permits", paramLabel = "N", description = "How many holders the lock allows at once (default: 1).")
+    @Option(
+            names = "--permits",
+            paramLabel = "N",
+            description = "How many holders the lock allows at once (default: 1).")
     private int permits = 1;
 
     @Option(

@@ -96,7 +96,8 @@ final class LockSupervisor {
                 watchdog.killAt(group, killNanos);
             } catch (IOException e) {
                 watchdogGone = true;
-                System.err.println("murmur: the watchdog has exited; if this process is killed, the command keeps running");
+                System.err.println(
+                        "murmur: the watchdog has exited; if this process is killed, the command keeps running");
             }
         }
     }

@@ -42,8 +42,8 @@ final class ProofCommands {
 
         @Override
         public Integer call() {
-            out().println(client().get(
-                            "/v1/ledger-proofs/" + Client.escaped(key) + (version == null ? "" : "?version=" + version)));
+            out().println(client().get("/v1/ledger-proofs/" + Client.escaped(key)
+                    + (version == null ? "" : "?version=" + version)));
             return 0;
         }
     }
@@ -96,7 +96,8 @@ final class ProofCommands {
                         proof.content().version() == 0
                                 ? proof.content().key() + " is missing"
                                 : KeyCommands.format(proof.content()));
-                out.println("ledger " + proof.ledger() + ", shard " + proof.shard() + " at position " + proof.position());
+                out.println(
+                        "ledger " + proof.ledger() + ", shard " + proof.shard() + " at position " + proof.position());
             }
             out.println(finding.words());
             return finding.holds() ? 0 : Failure.NO;

@@ -41,7 +41,10 @@ public final class CaCommand implements Runnable {
         @Spec
         private CommandSpec spec = CommandSpec.create();
 
-        @Option(names = "--out", paramLabel = "DIR", description = "Where to write the keys (default: the current directory).")
+        @Option(
+                names = "--out",
+                paramLabel = "DIR",
+                description = "Where to write the keys (default: the current directory).")
         private Path directory = Path.of("");
 
         @Override
@@ -54,17 +57,18 @@ public final class CaCommand implements Runnable {
                     throw new FileAlreadyExistsException(publicKey.toString());
                 }
                 OwnerKey key = OwnerKey.generate(new SecureRandom(), new Hasher());
-                SwarmFile.AUTHORITY_KEY.createSecretly(secret, key);
+                SwarmFile.AUTHORITY_KEY.createPrivate(secret, key);
                 SwarmFile.AUTHORITY.create(publicKey, key.publicKey());
             } catch (FileAlreadyExistsException e) {
                 throw new Failure(
                         Failure.NO,
-                        e.getFile() + " already exists and is left unchanged. For a second authority, choose another directory"
+                        e.getFile()
+                                + " already exists and is left unchanged. For a second authority, choose another directory"
                                 + " with --out");
             }
             PrintWriter out = spec.commandLine().getOut();
-            out.println(
-                    secret + "  secret: it controls who belongs to the swarm. Keep it offline, with a backup elsewhere.");
+            out.println(secret
+                    + "  secret: it controls who belongs to the swarm. Keep it offline, with a backup elsewhere.");
             out.println(publicKey + "  for every agent (security.authority), and for anyone who verifies decisions.");
             out.println("next: murmur ca issue *.request --voter");
             return 0;

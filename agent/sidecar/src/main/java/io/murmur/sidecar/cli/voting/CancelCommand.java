@@ -18,7 +18,7 @@ public final class CancelCommand extends ApiCommand {
                 client().delete("/v1/questions/" + Client.escaped(id), Map.of()),
                 QuestionDocument.class,
                 (question, out) -> out.println(
-                        "withdrawn, and cancelled soon unless a quorum has answered: " + Decided.text(question)));
+                        "withdrawn, and cancelled soon unless a quorum has answered: " + VotingText.text(question)));
         return 0;
     }
 }

@@ -70,7 +70,8 @@ public final class DecisionsCommand extends ApiCommand {
     }
 
     private static void print(QuestionDocument question, PrintWriter out) {
-        out.println(Decided.text(question) + ": " + Decided.result(question) + " (" + Decided.weights(question) + ")");
+        out.println(VotingText.text(question) + ": " + VotingText.result(question) + " (" + VotingText.weights(question)
+                + ")");
     }
 
     private static void print(QuestionsDocument known, PrintWriter out) {
@@ -78,10 +79,10 @@ public final class DecisionsCommand extends ApiCommand {
         known.questions().stream()
                 .filter(question -> !question.status().equals("open"))
                 .forEach(question -> table.row(
-                        Decided.shortId(question),
-                        Decided.text(question),
-                        Decided.result(question),
-                        Decided.weights(question),
+                        VotingText.shortId(question),
+                        VotingText.text(question),
+                        VotingText.result(question),
+                        VotingText.weights(question),
                         String.valueOf(question.height())));
         table.print(out);
     }

@@ -11,7 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "evidence", description = "Fetch the proof that a voter signed conflicting messages, for `murmur verify`.")
+@Command(
+        name = "evidence",
+        description = "Fetch the proof that a voter signed conflicting messages, for `murmur verify`.")
 public final class EvidenceCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "VOTER", description = "The voter's name, or a prefix of its id.")
     private String voter = "";

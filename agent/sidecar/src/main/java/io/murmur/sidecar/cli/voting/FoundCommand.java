@@ -18,7 +18,7 @@ public final class FoundCommand extends ApiCommand {
         EpochDocument published = show(
                 client().post("/v1/epoch", content(file)),
                 EpochDocument.class,
-                (epoch, out) -> out.println(Decided.words(epoch)));
+                (epoch, out) -> out.println(VotingText.summary(epoch)));
         EpochDocument current = json()
                 ? null
                 : Json.read(client().get("/v1/voters"), VotersDocument.class).epoch();

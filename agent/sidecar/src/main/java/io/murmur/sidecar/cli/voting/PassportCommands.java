@@ -18,16 +18,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The subcommands of {@code murmur ca} that issue and revoke passports. */
 final class PassportCommands {
@@ -35,13 +30,10 @@ final class PassportCommands {
 
     @Command(
             name = "issue",
-            description =
-                    "Issue passports. Each is written next to its request, and replaces an older one.")
+            description = "Issue passports. Each is written next to its request, and replaces an older one.")
     static final class Issue extends SigningCommand {
         /** Outlasts any machine, and keeps the year to four digits. */
         private static final int DAYS_MAX = 36_500;
-
-        
 
         @Parameters(
                 paramLabel = "FILE",
@@ -52,8 +44,7 @@ final class PassportCommands {
         @Option(
                 names = "--voter",
                 negatable = true,
-                description =
-                        "Whether the agents may vote (default: as in the previous passport, or no).")
+                description = "Whether the agents may vote (default: as in the previous passport, or no).")
         private @Nullable Boolean voter;
 
         @Option(
@@ -65,7 +56,8 @@ final class PassportCommands {
         @Option(
                 names = "--principal",
                 paramLabel = "NAME",
-                description = "The person or team responsible for the agents (default: as in the previous passport, or the agent's name).")
+                description =
+                        "The person or team responsible for the agents (default: as in the previous passport, or the agent's name).")
         private @Nullable String principal;
 
         @Option(
@@ -74,8 +66,6 @@ final class PassportCommands {
                 description = "How many days the passports are valid (default: ${DEFAULT-VALUE}).")
         private int days = 30;
 
-        
-
         /**
          * A verified request.
          *
@@ -83,7 +73,9 @@ final class PassportCommands {
          * @param previous the passport in that file, or null
          */
         private record Application(
-                Request request, Path passportFile, @Nullable Passport previous) {}
+                Request request,
+                Path passportFile,
+                @Nullable Passport previous) {}
 
         @Override
         public Integer call() throws IOException {
@@ -97,7 +89,8 @@ final class PassportCommands {
             Table table = new Table("AGENT", "ID", "PRINCIPAL", "WEIGHT", "UNTIL", "PASSPORT");
             for (Application application : all) {
                 Request request = application.request;
-                Passport passport = authority.issue(request, principal(application), weight(application.previous), Duration.ofDays(days));
+                Passport passport = authority.issue(
+                        request, principal(application), weight(application.previous), Duration.ofDays(days));
                 SwarmFile.PASSPORT.replace(application.passportFile, passport);
                 table.row(
                         Shown.line(passport.name()),
@@ -108,16 +101,17 @@ final class PassportCommands {
                         application.passportFile.toString());
             }
             table.print(out());
-            out()
-                    .println("next: give each agent its passport (security.passport)"
-                            + (Boolean.TRUE.equals(voter)
-                                    ? "; if these are all the voters: murmur ca found " + passports(all)
-                                    : ""));
+            out().println("next: give each agent its passport (security.passport)"
+                    + (Boolean.TRUE.equals(voter)
+                            ? "; if these are all the voters: murmur ca found " + passports(all)
+                            : ""));
             return 0;
         }
 
         private String principal(Application application) {
-            return principal != null ? principal : application.previous == null ? application.request.name() : application.previous.principal();
+            return principal != null
+                    ? principal
+                    : application.previous == null ? application.request.name() : application.previous.principal();
         }
 
         /** A renewed passport keeps the previous weight, unless the options override it. */
@@ -130,7 +124,10 @@ final class PassportCommands {
         /** Returns one shell pattern for each directory with passports. */
         private static String passports(List<Application> all) {
             return all.stream()
-                    .map(application -> application.passportFile.resolveSibling("*.passport").toString())
+                    .map(application -> application
+                            .passportFile
+                            .resolveSibling("*.passport")
+                            .toString())
                     .distinct()
                     .collect(Collectors.joining(" "));
         }
@@ -152,7 +149,7 @@ final class PassportCommands {
 
         private static Application read(Path file) throws SwarmFileException {
             Request request = SwarmFile.REQUEST.read(file);
-            if (!request.isGenuine(new Hasher())) {
+            if (!request.hasValidSignature(new Hasher())) {
                 throw new Failure(Failure.NO, file + " is forged: the agent with this key did not sign it");
             }
             Path passportFile = file.resolveSibling(
@@ -161,7 +158,8 @@ final class PassportCommands {
             if (previous != null && !previous.key().equals(request.key())) {
                 throw new Failure(
                         Failure.NO,
-                        passportFile + " is the passport of another agent and is left unchanged. Move it, or rename " + file);
+                        passportFile + " is the passport of another agent and is left unchanged. Move it, or rename "
+                                + file);
             }
             return new Application(request, passportFile, previous);
         }
@@ -169,15 +167,13 @@ final class PassportCommands {
 
     @Command(
             name = "revoke",
-            description = "Revoke passports, and all earlier ones of the same agents. Each revocation is written next to its"
-                    + " passport.")
+            description =
+                    "Revoke passports, and all earlier ones of the same agents. Each revocation is written next to its"
+                            + " passport.")
     static final class Revoke extends SigningCommand {
-        
 
         @Parameters(paramLabel = "FILE", arity = "1..*", description = "Passports of this authority.")
         private List<Path> files = new ArrayList<>();
-
-        
 
         @Override
         public Integer call() throws IOException {
@@ -187,7 +183,7 @@ final class PassportCommands {
             for (Path file : files) {
                 Passport passport = SwarmFile.PASSPORT.read(file);
                 // An expired passport can be revoked too, because a voter keeps its vote after expiry.
-                if (authority.flaw(passport) == Passport.Flaw.FOREIGN) {
+                if (authority.check(passport) == Passport.Flaw.FOREIGN) {
                     throw new Failure(Failure.NO, file + " is not signed by this authority");
                 }
                 passports.put(revocationFile(file), passport);
@@ -203,9 +199,8 @@ final class PassportCommands {
                         each.getKey().toString());
             }
             table.print(out());
-            out()
-                    .println("next, at any one agent: murmur revoke "
-                            + passports.keySet().stream().map(Path::toString).collect(Collectors.joining(" ")));
+            out().println("next, at any one agent: murmur revoke "
+                    + passports.keySet().stream().map(Path::toString).collect(Collectors.joining(" ")));
             return 0;
         }
 

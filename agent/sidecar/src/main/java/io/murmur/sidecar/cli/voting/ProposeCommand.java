@@ -25,8 +25,8 @@ public final class ProposeCommand extends ApiCommand {
             names = "--until",
             paramLabel = "TIME",
             required = true,
-            description = "The deadline for answers, such as 10m or 2027-01-31T12:00:00Z."
-                    + " It is capped at 366 days.")
+            description =
+                    "The deadline for answers, such as 10m or 2027-01-31T12:00:00Z." + " It is capped at 366 days.")
     private String until = "";
 
     @Override

@@ -22,14 +22,14 @@ public final class QuestionsCommand extends ApiCommand {
         known.questions().stream()
                 .filter(question -> question.status().equals("open"))
                 .forEach(question -> table.row(
-                        Decided.shortId(question),
-                        Decided.text(question),
-                        Decided.weights(question),
+                        VotingText.shortId(question),
+                        VotingText.text(question),
+                        VotingText.weights(question),
                         question.answer() == null ? "-" : question.answer(),
                         until(question)));
         table.print(out);
         EpochDocument epoch = known.epoch();
-        out.println(epoch == null ? "there are no voters yet: see `murmur found`" : Decided.words(epoch));
+        out.println(epoch == null ? "there are no voters yet: see `murmur found`" : VotingText.summary(epoch));
     }
 
     private static String until(QuestionDocument question) {

@@ -22,7 +22,9 @@ public final class RevokeCommand extends ApiCommand {
                     client().post("/v1/revocations", revocation),
                     RevocationDocument.class,
                     (revoked, out) -> out.println("the passport of agent " + revoked.agent() + " is revoked"
-                            + (revoked.renewed() ? ". It has a later one, which is still valid: revoke that too" : "")));
+                            + (revoked.renewed()
+                                    ? ". It has a later one, which is still valid: revoke that too"
+                                    : "")));
         }
         return 0;
     }

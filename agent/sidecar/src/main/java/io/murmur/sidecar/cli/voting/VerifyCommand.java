@@ -84,7 +84,7 @@ public final class VerifyCommand implements Callable<Integer> {
         Epoch current = voters == null ? null : readVoters(voters, trusted);
         Bytes encoded;
         try {
-            if (SwarmFile.EVIDENCE.isIn(file)) {
+            if (SwarmFile.EVIDENCE.matches(file)) {
                 return verdict(SwarmFile.EVIDENCE.read(file), trusted, names);
             }
             encoded = SwarmFile.CERTIFICATE.bytes(file);
@@ -104,7 +104,7 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     private Epoch readVoters(Path given, Bytes trusted) throws SwarmFileException {
-        EpochTrail trail = SwarmFile.FOUNDING.isIn(given)
+        EpochTrail trail = SwarmFile.FOUNDING.matches(given)
                 ? new EpochTrail(SwarmFile.FOUNDING.read(given), List.of())
                 : SwarmFile.VOTERS.read(given);
         if (new CertificateCheck(signatures, new Hasher()).refusal(trail, trusted) != null) {

@@ -156,7 +156,7 @@ record VerifyResult(
 
     private static String result(Decision decided) {
         if (decided.choice != null) {
-            return Decided.choice(decided.choice);
+            return VotingText.choice(decided.choice);
         }
         return decided.outcome.equalsIgnoreCase(QuestionOutcome.CANCELLED.name())
                 ? "none: the question was cancelled"

@@ -24,7 +24,7 @@ public final class VoteCommand extends ApiCommand {
                 client().put(path, Json.bytes(new AnswerDocument(choice)), Map.of()),
                 QuestionDocument.class,
                 (question, out) ->
-                        out.println("the agent answered " + question.answer() + " to: " + Decided.text(question)));
+                        out.println("the agent answered " + question.answer() + " to: " + VotingText.text(question)));
         return 0;
     }
 }

@@ -14,7 +14,6 @@ import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Shown;
 import io.murmur.sidecar.cli.base.Table;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,14 +21,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The subcommands of {@code murmur ca} that sign voter sets. */
 final class VoterSetCommands {
@@ -37,7 +32,6 @@ final class VoterSetCommands {
 
     @Command(name = "found", description = "Sign a voter set made of the agents with these passports.")
     static final class Found extends SigningCommand {
-        
 
         @Parameters(
                 paramLabel = "FILE",
@@ -65,8 +59,6 @@ final class VoterSetCommands {
                 description = "Where to write it (default: founding.epoch, and with --after next.epoch).")
         private @Nullable Path outFile;
 
-        
-
         @Override
         public Integer call() throws IOException {
             Authority authority = authority();
@@ -76,16 +68,19 @@ final class VoterSetCommands {
             }
             if (voters.size() > Epoch.VOTERS_MAX) {
                 throw new Failure(
-                        Failure.NO, "a swarm has up to " + Epoch.VOTERS_MAX + " voters, and these are " + voters.size());
+                        Failure.NO,
+                        "a swarm has up to " + Epoch.VOTERS_MAX + " voters, and these are " + voters.size());
             }
             Path file = outFile != null ? outFile : Path.of(current == null ? "founding.epoch" : "next.epoch");
-            SignedEpoch founding = authority.found(voters, rule, current == null ? null : readPrevious(authority, current));
+            SignedEpoch founding =
+                    authority.found(voters, rule, current == null ? null : readPrevious(authority, current));
             try {
                 SwarmFile.FOUNDING.create(file, founding);
             } catch (FileAlreadyExistsException e) {
                 throw new Failure(
                         Failure.NO,
-                        file + " already exists and is left unchanged: a swarm founded twice could decide a question twice");
+                        file
+                                + " already exists and is left unchanged: a swarm founded twice could decide a question twice");
             }
             print(voters, founding.epoch(), file);
             return 0;
@@ -97,7 +92,8 @@ final class VoterSetCommands {
                 throw new Failure(Failure.NO, file + " is not signed by this authority");
             }
             if (previous.epoch().changes() > 0) {
-                throw new Failure(Failure.NO, file + " is a checkpoint: pass the file that appointed the current voters");
+                throw new Failure(
+                        Failure.NO, file + " is a checkpoint: pass the file that appointed the current voters");
             }
             return previous.epoch();
         }
@@ -107,7 +103,7 @@ final class VoterSetCommands {
             Map<Bytes, Passport> newest = new LinkedHashMap<>();
             for (Path each : files) {
                 Passport passport = SwarmFile.PASSPORT.read(each);
-                switch (authority.flaw(passport)) {
+                switch (authority.check(passport)) {
                     case null -> {
                         requireUnrevoked(each, passport);
                         newest.merge(
@@ -134,10 +130,12 @@ final class VoterSetCommands {
         /** An existing revocation would not affect the new voter set, so a revoked passport is rejected here. */
         private static void requireUnrevoked(Path file, Passport passport) throws SwarmFileException {
             Path revocation = PassportCommands.Revoke.revocationFile(file);
-            if (Files.exists(revocation) && SwarmFile.REVOCATION.read(revocation).covers(passport)) {
+            if (Files.exists(revocation)
+                    && SwarmFile.REVOCATION.read(revocation).covers(passport)) {
                 throw new Failure(
                         Failure.NO,
-                        file + " is revoked by " + revocation + ": leave it out, or issue a new one with: murmur ca issue");
+                        file + " is revoked by " + revocation
+                                + ": leave it out, or issue a new one with: murmur ca issue");
             }
         }
 
@@ -158,7 +156,8 @@ final class VoterSetCommands {
 
         private static String tolerance(int failures) {
             return switch (failures) {
-                case 0 -> "none of these voters may fail. Four voters of equal weight tolerate one failure, seven tolerate two";
+                case 0 ->
+                    "none of these voters may fail. Four voters of equal weight tolerate one failure, seven tolerate two";
                 case 1 -> "one of these voters may fail or lie";
                 default -> failures + " of these voters may fail or lie";
             };
@@ -169,7 +168,6 @@ final class VoterSetCommands {
             name = "checkpoint",
             description = "Sign the current voters and their weights, which shortens later certificates.")
     static final class Checkpoint extends SigningCommand {
-        
 
         @Parameters(paramLabel = "FILE", description = "The output of `murmur voters --out FILE`.")
         private Path file = Path.of("");
@@ -180,13 +178,11 @@ final class VoterSetCommands {
                 description = "Where to write it (default: ${DEFAULT-VALUE}). An existing file is replaced.")
         private Path outFile = Path.of("checkpoint.epoch");
 
-        
-
         @Override
         public Integer call() throws IOException {
             Authority authority = authority();
             EpochTrail trail = SwarmFile.VOTERS.read(file);
-            if (!authority.leads(trail)) {
+            if (!authority.isAnchorOf(trail)) {
                 throw new Failure(Failure.NO, file + " does not descend from voters that this authority signed");
             }
             SwarmFile.FOUNDING.replace(outFile, authority.sign(trail.end()));

@@ -57,7 +57,7 @@ public final class VotersCommand extends ApiCommand {
                     yesOrNo(voter.reachable()));
         }
         table.print(out);
-        out.println(Decided.words(known.epoch()));
+        out.println(VotingText.summary(known.epoch()));
         out.println("the reachable voters hold a quorum: " + yesOrNo(known.hasQuorum()));
         if (!known.history().isEmpty()) {
             Table history = new Table("TIME", "VOTER", "ID", "WHAT", "STAKE");

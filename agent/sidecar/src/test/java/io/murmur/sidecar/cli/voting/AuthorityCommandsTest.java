@@ -160,7 +160,8 @@ class AuthorityCommandsTest {
 
         assertEquals(0, run("verify", file("v2.certificate"), "--authority", file("authority.pub")), output);
         assertTrue(
-                output.contains("question  roll out [2J v2\nresult    accept\ntime      2027-01-15T08:00:00Z\n"), output);
+                output.contains("question  roll out [2J v2\nresult    accept\ntime      2027-01-15T08:00:00Z\n"),
+                output);
 
         assertEquals(
                 0,
@@ -245,8 +246,8 @@ class AuthorityCommandsTest {
         assertEquals(0, ca("issue", List.of(file("agent-1.request"), file("agent-2.request"))), output);
         assertEquals(0, ca("revoke", files(".passport")), output);
         assertTrue(
-                output.endsWith("next, at any one agent: murmur revoke " + file("agent-1.revocation")
-                        + " " + file("agent-2.revocation") + "\n"),
+                output.endsWith("next, at any one agent: murmur revoke " + file("agent-1.revocation") + " "
+                        + file("agent-2.revocation") + "\n"),
                 output);
         Revocation revocation = SwarmFile.REVOCATION.read(folder.resolve("agent-1.revocation"));
         Bytes authority = SwarmFile.AUTHORITY.read(folder.resolve("authority.pub"));

@@ -10,7 +10,6 @@ import io.murmur.hierarchical.voting.proof.ProvenLie;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.authority.AuthorityKey;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.health.Trouble;
@@ -31,15 +30,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
 /** Handles the requests that read and publish the voter set. */
-final class Voters {
+final class VoterRequests {
     private final Node node;
     private final Entries entries;
-    private final VotingNeeds needs;
+    private final VotingPreconditions needs;
 
-    Voters(Node node, Entries entries) {
+    VoterRequests(Node node, Entries entries) {
         this.node = node;
         this.entries = entries;
-        this.needs = new VotingNeeds(node);
+        this.needs = new VotingPreconditions(node);
     }
 
     private VoterFinder finder() {
@@ -48,21 +47,21 @@ final class Voters {
     }
 
     VotersDocument list() throws ApiException {
-        needs.authority();
+        needs.requireAuthority();
         return finder().describe();
     }
 
     /** Returns the proof of the current voter set, for the authority. */
     TrailDocument trail() throws ApiException {
-        needs.voters();
+        needs.requireVoters();
         DecisionView view = node.decisions().view();
-        EpochTrail trail = VotingNeeds.requireTrail(view, view.epochs().lastKey());
+        EpochTrail trail = VotingPreconditions.requireTrail(view, view.epochs().lastKey());
         return new TrailDocument(SwarmFile.VOTERS.text(trail));
     }
 
     /** Returns the proof that a voter signed conflicting messages. */
     EvidenceDocument evidence(String voter) throws ApiException {
-        needs.voters();
+        needs.requireVoters();
         DecisionView view = node.decisions().view();
         Bytes key = finder().key(voter);
         if (key == null) {
@@ -78,14 +77,15 @@ final class Voters {
 
     /** Publishes the first voter set, a replacement or a checkpoint. */
     EpochDocument found(byte[] body, Creation creation) throws ApiException {
-        needs.authority();
+        needs.requireAuthority();
         SignedEpoch founding = founding(body);
         needs.requireSigned(authority -> founding.isBy(authority, new VoteSignatures(), new Hasher()));
         Epoch epoch = founding.epoch();
         DecisionView view = node.decisions().view();
         Epoch named = view.named();
         BegunEpoch started = view.epochs().get(epoch.number());
-        boolean hasStarted = started != null && started.founding().epoch().hash().equals(epoch.hash());
+        boolean hasStarted =
+                started != null && started.founding().epoch().hash().equals(epoch.hash());
         boolean isKnown = started != null && started.founding().equals(founding);
         if (named == null ? epoch.number() > 0 : !hasStarted && !epoch.replaces(named)) {
             throw new ApiException(Problem.of(

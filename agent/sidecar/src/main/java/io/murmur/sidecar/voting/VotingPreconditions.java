@@ -11,9 +11,9 @@ import io.murmur.sidecar.node.Node;
 import java.util.function.Predicate;
 
 /** The preconditions of the voting requests. */
-record VotingNeeds(Node node) {
+record VotingPreconditions(Node node) {
     /** Rejects the request if no authority is configured. */
-    void authority() throws ApiException {
+    void requireAuthority() throws ApiException {
         if (node.config().security().authority().isEmpty()) {
             throw new ApiException(Problem.of(
                     ProblemKind.NO_AUTHORITY, "set security.authority at all agents to the authority's public key"));
@@ -21,18 +21,21 @@ record VotingNeeds(Node node) {
     }
 
     /** Rejects the request if no authority is configured, or no voter set is known. */
-    void voters() throws ApiException {
-        authority();
+    void requireVoters() throws ApiException {
+        requireAuthority();
         if (node.decisions().view().founding() == null) {
             throw new ApiException(Problem.of(
-                    ProblemKind.NO_VOTERS, "sign a voter set with `murmur ca found`, and publish it with `murmur found`"));
+                    ProblemKind.NO_VOTERS,
+                    "sign a voter set with `murmur ca found`, and publish it with `murmur found`"));
         }
     }
 
     /** Rejects the request unless {@code isSignedBy} accepts the public key of the configured authority. */
     void requireSigned(Predicate<Bytes> isSignedBy) throws ApiException {
         if (!isSignedBy.test(AuthorityKey.read(node.config().security().authority()))) {
-            throw new ApiException(Problem.of( ProblemKind.FORGED, "its signature does not match this agent's security.authority")); }
+            throw new ApiException(
+                    Problem.of(ProblemKind.FORGED, "its signature does not match this agent's security.authority"));
+        }
     }
 
     /** Returns the trail that leads to an epoch. Rejects the request if this agent lacks a part of it. */

@@ -7,13 +7,11 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
-import io.murmur.sidecar.authority.AuthorityKey;
 import io.murmur.sidecar.authority.SwarmFile;
 import io.murmur.sidecar.authority.SwarmFileException;
 import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Problem;
-import io.murmur.sidecar.http.ProblemKind;
 import io.murmur.sidecar.kv.Entries;
 import io.murmur.sidecar.node.Condition;
 import io.murmur.sidecar.node.Creation;
@@ -24,10 +22,10 @@ import io.murmur.sidecar.voting.DecisionDocuments.RevocationDocument;
 import java.nio.charset.StandardCharsets;
 
 /** Verifies and publishes revocations. */
-record Revocations(Node node, Entries entries) {
+record RevocationRequests(Node node, Entries entries) {
     RevocationDocument publish(byte[] body, Creation creation) throws ApiException {
-        VotingNeeds needs = new VotingNeeds(node);
-        needs.authority();
+        VotingPreconditions needs = new VotingPreconditions(node);
+        needs.requireAuthority();
         Revocation revocation = read(body);
         needs.requireSigned(authority -> revocation.isBy(authority, new VoteSignatures(), new Hasher()));
         byte[] key = Passports.key(node.publicKey(), revocation, new Hasher());

@@ -8,13 +8,13 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Formats questions, results and voter sets for the terminal. */
-final class Decided {
+final class VotingText {
     private static final int ID_SHOWN = 12;
     private static final int TEXT_SHOWN_MAX = 60;
 
     private static final List<String> STATUSES = List.of("open", "decided", "no-quorum", "cancelled");
 
-    private Decided() {}
+    private VotingText() {}
 
     /** Returns a prefix of the id that the other commands accept. */
     static String shortId(QuestionDocument question) {
@@ -44,7 +44,7 @@ final class Decided {
     }
 
     /** Describes the voter set, and how many failures it tolerates. */
-    static String words(EpochDocument epoch) {
+    static String summary(EpochDocument epoch) {
         return epoch.voters() + (epoch.voters() == 1 ? " voter" : " voters")
                 + (epoch.isVoter() ? ", this agent is one" : "") + "; " + epoch.quorum() + " of " + epoch.weight()
                 + " votes decide, "

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Verifies certificates as docs/internals/protocol/certificates.md specifies. It shares no code with Murmur, which
  * shows that the page is complete.
  */
-final class StrangersChecker {
+final class IndependentVerifier {
     private static final HexFormat HEX = HexFormat.of();
     private static final String X509_PREFIX = "302a300506032b6570032100";
 
