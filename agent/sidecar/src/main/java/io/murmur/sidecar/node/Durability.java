@@ -37,9 +37,9 @@ final class Durability {
     /** Returns why no write is accepted now, or null if writes are accepted. */
     @Nullable
     Unsaved objection() {
-        boolean fails = promised.whenFailed() == WhenFailed.REFUSE
-                && troubles.now().stream().anyMatch(report -> report.trouble() == Trouble.STORE);
-        return fails ? new Unsaved("The write was not made. " + troubles.reason(Trouble.STORE)) : null;
+        String reason = troubles.reason(Trouble.STORE);
+boolean fails = promised.whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
+        return fails ? new Unsaved("The write was not made. " + reason) : null;
     }
 
     /** Returns the outcome of a write, after the write is on the disk if that was promised. */

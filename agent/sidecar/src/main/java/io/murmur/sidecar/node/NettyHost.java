@@ -72,7 +72,8 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private @Nullable Agent agent;
     private volatile @Nullable View view;
 
-    private NettyHost(Config config, Keyring keyring, Store store, EventLoop loop, Observer observer)
+    /** Binds the socket. Datagrams are ignored until {@link #start}. */
+    NettyHost(Config config, Keyring keyring, Store store, EventLoop loop, Observer observer)
             throws InterruptedException {
         Config.Transport transport = config.transport();
         int mtu = transport.mtu().intBytes();
@@ -97,12 +98,6 @@ final class NettyHost implements Host, DatagramPort.Receiver {
                 transport.receiveBuffer().intBytes(),
                 transport.sendBuffer().intBytes(),
                 this);
-    }
-
-    /** Binds the socket. Datagrams are ignored until {@link #start}. */
-    static NettyHost open(Config config, Keyring keyring, Store store, EventLoop loop, Observer observer)
-            throws InterruptedException {
-        return new NettyHost(config, keyring, store, loop, observer);
     }
 
     /** Returns the address of the socket. */

@@ -115,7 +115,7 @@ public final class Node implements AutoCloseable {
         RestoredState restored = store.restored();
         Seeds seeds = new Seeds(config.agent().join(), restored.peers());
         all.add(seeds);
-        NettyHost host = NettyHost.open(config, keyring, store, loop, Observer.of(all));
+        NettyHost host = new NettyHost(config, keyring, store, loop, Observer.of(all));
         try {
             SeedList first = seeds.resolve();
             AdvertisedAddress address = AdvertisedAddress.of(

@@ -114,8 +114,7 @@ public final class Keyring {
     }
 
     private static Key key(byte[] bytes) {
-        byte[] name = digest("murmur key id", bytes);
-        return new Key((name[0] & 0xFF) << 8 | (name[1] & 0xFF), new SecretKeySpec(bytes, "AES"));
+        return new Key(tag("murmur key id", bytes), new SecretKeySpec(bytes, "AES"));
     }
 
     @Override
@@ -134,19 +133,18 @@ public final class Keyring {
 
     /** Returns 16 bits that tell most swarms apart at no cost. The whole name is authenticated as well. */
     int swarmTag() {
-        byte[] name = digest("murmur swarm id", swarm.getBytes(StandardCharsets.UTF_8));
-        return (name[0] & 0xFF) << 8 | (name[1] & 0xFF);
+        return tag("murmur swarm id", swarm.getBytes(StandardCharsets.UTF_8));
     }
 
     List<Key> keys() {
         return keys;
     }
 
-    private static byte[] digest(String purpose, byte[] bytes) {
+    private static int tag(String purpose, byte[] bytes) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(purpose.getBytes(StandardCharsets.US_ASCII));
-            return digest.digest(bytes);
+            return (short) Gcm.SHORTS.get(digest.digest(bytes), 0) & 0xFFFF;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }

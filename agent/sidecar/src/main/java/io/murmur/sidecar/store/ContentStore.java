@@ -37,7 +37,7 @@ public final class ContentStore {
      *
      * @param bytesMax the most bytes of all values together
      */
-    public ContentStore(long bytesMax) {
+    ContentStore(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
@@ -78,7 +78,7 @@ public final class ContentStore {
     }
 
     /** Returns the hashes of all values. */
-    public synchronized Set<Hash> hashes() {
+    synchronized Set<Hash> hashes() {
         return new HashSet<>(held.keySet());
     }
 

@@ -32,19 +32,16 @@ final class DecisionMemory implements DecisionStore {
      * @param before what was kept in its life before
      * @param saving has the changes saved, and waits a little for that
      */
-    DecisionMemory(Map<String, byte[]> before, Runnable saving) {
+    DecisionMemory(Map<String, byte[]> before, @Nullable Runnable saving) {
         this.kept = new HashMap<>(before);
         this.saving = saving;
     }
 
-    private DecisionMemory() {
-        this.kept = new HashMap<>();
-        this.saving = null;
-    }
+    
 
     /** The memory of an agent that forgets everything when its process ends: its next life is another agent. */
     static DecisionMemory forOneLife() {
-        return new DecisionMemory();
+        return new DecisionMemory(Map.of(), null);
     }
 
     @Override
@@ -57,10 +54,7 @@ final class DecisionMemory implements DecisionStore {
     @Override
     public boolean keep(Map<String, Bytes> wanted) {
         long change = change(wanted);
-        if (saving == null) {
-            return true;
-        }
-        if (isSafe(change)) {
+        if (saving == null || isSafe(change)) {
             return true;
         }
         saving.run();

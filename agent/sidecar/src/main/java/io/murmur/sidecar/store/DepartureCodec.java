@@ -5,7 +5,7 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
-import java.nio.ByteBuffer;
+import io.murmur.protocol.wire.Bytes;import io.murmur.protocol.wire.RecordWriter;import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -13,8 +13,6 @@ import java.util.Map;
 
 /** Encodes dead members for the store, by their ids: the time of death, the incarnation, address, name and zone. */
 final class DepartureCodec {
-    private static final int FIXED_BYTES = 2 * Long.BYTES + Address.BYTES + 1;
-
     private DepartureCodec() {}
 
     static Map<Long, byte[]> bytes(List<Departure> dead) {
@@ -26,15 +24,7 @@ final class DepartureCodec {
     private static byte[] bytes(Departure departure) {
         Member member = departure.member();
         byte[] name = member.name().getBytes(StandardCharsets.UTF_8);
-        byte[] zone = member.zone().label().getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(FIXED_BYTES + name.length + zone.length)
-                .putLong(departure.sinceMillis())
-                .putLong(member.incarnation())
-                .put(AddressCodec.bytes(member.address()))
-                .put((byte) name.length)
-                .put(name)
-                .put(zone)
-                .array();
+        return new RecordWriter().u64(departure.sinceMillis()).u64(member.incarnation()).bytes(Bytes.of(AddressCodec.bytes(member.address()))).u8(name.length).bytes(Bytes.of(name)).bytes(Bytes.of(member.zone().label().getBytes(StandardCharsets.UTF_8))).toArray();
     }
 
     /** Decodes a dead member. */

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.store;
 
-import io.murmur.config.Config;
 import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.voting.chain.DecisionStore;
 import io.murmur.protocol.merkle.Hasher;
@@ -70,19 +69,6 @@ public final class DiskStore implements Store, Saver.Memory {
         keeper = new StoredElections(elections, facts, this::safe, this);
         decisions = new DecisionMemory(file.decisions, () -> await(VOTE_MILLIS));
         saver = new Saver(folder, file, this, troubles, eraseAfter);
-    }
-
-    /**
-     * Opens the store in a directory, which is created if need be.
-     *
-     * @param troubles is told when the disk fails
-     */
-    public static DiskStore open(Path directory, long contentBytesMax, Troubles troubles) throws StoreException {
-        return open(
-                directory,
-                contentBytesMax,
-                Duration.ofNanos(Config.DEFAULT.store().eraseAfter().nanos()),
-                troubles);
     }
 
     /** Opens a store whose file holds a deleted value for {@code eraseAfter} at most. */

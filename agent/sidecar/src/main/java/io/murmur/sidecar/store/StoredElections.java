@@ -6,10 +6,11 @@ import io.murmur.hierarchical.group.ElectionStore;
 import io.murmur.hierarchical.wire.Electorate;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.Stamp;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordReader;
+import io.murmur.protocol.wire.RecordWriter;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -22,9 +23,7 @@ import java.util.function.BooleanSupplier;
 final class StoredElections implements ElectionStore {
     static final int WHOLE_MAX = 32;
     static final int KNOWN_MAX = 1_024;
-    private static final int BYTES = 5 * Long.BYTES + 3 * Integer.BYTES + 1;
-
-    static final String GROUP = "group";
+    static final String GROUP = "group";private static final HardState LOST = HardState.lost(Configuration.NONE);
 
     private final Map<Long, byte[]> groups;
     private final Map<String, byte[]> facts;
@@ -89,10 +88,9 @@ final class StoredElections implements ElectionStore {
     @Override
     public long group() {
         synchronized (lock) {
-            byte[] bytes = facts.get(GROUP);
-            return bytes == null || bytes.length != Long.BYTES
-                    ? 0
-                    : ByteBuffer.wrap(bytes).getLong();
+            RecordReader in = new RecordReader(Bytes.of(facts.getOrDefault(GROUP, new byte[0])));
+long group = in.u64();
+return in.isWhole() ? group : 0;
         }
     }
 
@@ -100,61 +98,60 @@ final class StoredElections implements ElectionStore {
     public void group(long group) {
         synchronized (lock) {
             if (group != group()) {
-                facts.put(GROUP, ByteBuffer.allocate(Long.BYTES).putLong(group).array());
+                facts.put(GROUP, new RecordWriter().u64(group).toArray());
             }
         }
     }
 
     private HardState known(long group) {
         byte[] bytes = groups.get(group);
-        return bytes == null ? HardState.lost(Configuration.NONE) : read(bytes);
+        return bytes == null ? LOST : read(bytes);
     }
 
     private void write(long group, HardState kept) {
         Configuration configuration = kept.configuration();
         Ids members = configuration.members();
-        ByteBuffer bytes = ByteBuffer.allocate(BYTES + members.size() * Long.BYTES)
-                .putLong(lastTurn() + 1)
-                .put((byte) (kept.abstains() ? 1 : 0))
-                .putLong(kept.term())
-                .putLong(kept.vote())
-                .putLong(configuration.stamp().term())
-                .putInt(configuration.stamp().number())
-                .putLong(configuration.first())
-                .putInt(configuration.quorum())
-                .putInt(members.size());
+        RecordWriter out = new RecordWriter()
+                .u64(lastTurn() + 1)
+                .u8(kept.abstains() ? 1 : 0)
+                .u64(kept.term())
+                .u64(kept.vote())
+                .u64(configuration.stamp().term())
+                .u32(configuration.stamp().number())
+                .u64(configuration.first())
+                .u32(configuration.quorum())
+                .u32(members.size());
         for (int i = 0; i < members.size(); i++) {
-            bytes.putLong(members.at(i));
+            out.u64(members.at(i));
         }
-        groups.put(group, bytes.array());
+        groups.put(group, out.toArray());
         forgetOldest();
     }
 
     private static HardState read(byte[] bytes) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        try {
-            long turn = in.getLong();
-            boolean whole = turn > 0 && in.get() == 0;
-            long term = in.getLong();
-            long vote = in.getLong();
-            Stamp stamp = new Stamp(in.getLong(), in.getInt());
-            long first = in.getLong();
-            int quorum = in.getInt();
-            int count = in.getInt();
-            if (whole && count >= 0 && count <= Ids.MAX && in.remaining() == count * Long.BYTES) {
-                long[] members = new long[count];
-                in.asLongBuffer().get(members);
-                Electorate electorate = new Electorate(Ids.of(members), quorum);
-                return new HardState(term, vote, new Configuration(stamp, electorate, first), false);
-            }
-        } catch (BufferUnderflowException | IllegalArgumentException e) {
-            return HardState.lost(Configuration.NONE);
-        }
-        return HardState.lost(Configuration.NONE);
+        RecordReader in = new RecordReader(Bytes.of(bytes));
+try {
+in.check(in.u64() > 0 && in.u8() == 0); // a valid sequence number, and the agent does not abstain
+            long term = in.u64();
+            long vote = in.u64();
+            Stamp stamp = new Stamp(in.u64(), in.u32());
+            long first = in.u64();
+            int quorum = in.u32();
+            int count = in.u32();
+            in.check(count >= 0 && count <= Ids.MAX);
+List<Long> members = in.list(count, RecordReader::u64);
+if (!in.isWhole()) {
+return LOST;
+}
+Ids ids = Ids.of(members.stream().mapToLong(Long::longValue).toArray());
+return new HardState(term, vote, new Configuration(stamp, new Electorate(ids, quorum), first), false);
+} catch (IllegalArgumentException e) {
+return LOST;
+}
     }
 
     private static long turn(byte[] bytes) {
-        return bytes.length < Long.BYTES ? 0 : ByteBuffer.wrap(bytes).getLong();
+        return new RecordReader(Bytes.of(bytes)).u64();
     }
 
     private long lastTurn() {
@@ -176,7 +173,7 @@ final class StoredElections implements ElectionStore {
             } else if (bytes.length > Long.BYTES) {
                 groups.put(
                         group,
-                        ByteBuffer.allocate(Long.BYTES).putLong(turn(bytes)).array());
+                        Arrays.copyOf(bytes, Long.BYTES));
             }
         }
     }

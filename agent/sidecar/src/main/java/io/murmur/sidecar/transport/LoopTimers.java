@@ -60,11 +60,6 @@ public final class LoopTimers {
         disarm();
     }
 
-    /** Returns how many timers are set. */
-    public int size() {
-        return size;
-    }
-
     /** Waits anew for the earliest timer, because the loop's own clock stood still while the machine slept. */
     public void wake() {
         disarm();

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The clocks of a machine. Each of them tells something that the others do not. */
-public interface MachineClocks {
+interface MachineClocks {
     /** The {@link #uptimeNanos} of a system that does not tell it. */
     long UNKNOWN = -1;
 

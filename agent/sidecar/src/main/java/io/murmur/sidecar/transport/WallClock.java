@@ -47,7 +47,7 @@ public final class WallClock implements LongSupplier {
         this(MachineClocks.system());
     }
 
-    public WallClock(MachineClocks clocks) {
+    WallClock(MachineClocks clocks) {
         this.clocks = clocks;
         Reading now = read();
         this.baseNanos = now.wallNanos - now.awakeNanos;

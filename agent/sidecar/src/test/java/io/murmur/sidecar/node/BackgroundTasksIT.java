@@ -10,6 +10,7 @@ import io.murmur.sidecar.store.StoreException;
 import io.murmur.sidecar.transport.Addresses;
 import io.murmur.sidecar.transport.Links;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class BackgroundTasksIT {
         CountDownLatch answer = new CountDownLatch(1);
         CountDownLatch saves = new CountDownLatch(3);
         try (Party party = new Party(Sockets.AUTO);
-                DiskStore store = DiskStore.open(directory, 1 << 20, new Troubles())) {
+                DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {
             Node node = party.join();
             BackgroundTasks tasks = new BackgroundTasks(store);
             tasks.soon(() -> {

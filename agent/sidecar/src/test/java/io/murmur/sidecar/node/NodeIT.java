@@ -24,6 +24,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Random;
@@ -163,7 +164,7 @@ class NodeIT {
     }
 
     private static DiskStore store(Path directory) throws StoreException {
-        return DiskStore.open(directory, 1 << 20, new Troubles());
+        return DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles());
     }
 
     @Test

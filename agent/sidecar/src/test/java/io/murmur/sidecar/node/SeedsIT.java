@@ -7,6 +7,7 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.store.DiskStore;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,7 +21,7 @@ class SeedsIT {
     @Test
     void membersThatHaveLeftAreNotRemembered() throws Exception {
         try (Party party = new Party(Sockets.AUTO);
-                DiskStore store = DiskStore.open(directory, 1 << 20, new Troubles())) {
+                DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {
             Node last = party.join(store);
             Node other = party.join();
             party.awaitComplete();
@@ -30,7 +31,7 @@ class SeedsIT {
             party.await("it has left", () -> party.believes(last, other.self().id(), Status.LEFT));
             store.save();
         }
-        try (DiskStore store = DiskStore.open(directory, 1 << 20, new Troubles())) {
+        try (DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {
             assertEquals(List.of(), store.restored().peers());
         }
     }

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.run;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.config.Sockets;
@@ -52,8 +52,8 @@ class SupervisorIT {
     }
 
     @Test
-    void nobodyIsToldWhereNobodyAsks() {
-        Supervisor.of(Map.of()).ready();
-        Supervisor.of(Map.of("NOTIFY_SOCKET", "/nowhere/notify")).ready();
+    void ignoresAMissingNotifySocket(@TempDir Path folder) {
+        assertDoesNotThrow(Supervisor.of(Map.of())::ready);
+        assertDoesNotThrow(Supervisor.of(Map.of("NOTIFY_SOCKET", folder.resolve("missing").toString()))::ready);
     }
 }

@@ -10,6 +10,7 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.sidecar.health.Troubles;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -24,12 +25,12 @@ class DepartureCodecTest {
     }
 
     private static List<Departure> keep(Path folder, List<Departure> dead) throws StoreException {
-        try (DiskStore store = DiskStore.open(folder, 1_000, new Troubles())) {
+        try (DiskStore store = DiskStore.open(folder, 1_000, Duration.ofDays(1), new Troubles())) {
             Roster roster = Roster.of(dead.stream().map(Departure::member).toList());
             store.follow(() -> new SavedState(Memories.EMPTY, Memories.EMPTY, roster, dead, 0));
             store.save();
         }
-        try (DiskStore store = DiskStore.open(folder, 1_000, new Troubles())) {
+        try (DiskStore store = DiskStore.open(folder, 1_000, Duration.ofDays(1), new Troubles())) {
             return store.restored().dead();
         }
     }

@@ -190,7 +190,7 @@ class DiskStoreTest {
     void aDirectoryThatCannotBeMadeIsTold() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "x");
         StoreException refused = assertThrows(
-                StoreException.class, () -> DiskStore.open(file.resolve("below"), CONTENTS_MAX, new Troubles()));
+                StoreException.class, () -> DiskStore.open(file.resolve("below"), CONTENTS_MAX, Duration.ofDays(1), new Troubles()));
         assertEquals(Reason.INACCESSIBLE, refused.reason());
     }
 
@@ -218,6 +218,6 @@ class DiskStoreTest {
     }
 
     private DiskStore open() throws StoreException {
-        return DiskStore.open(directory, CONTENTS_MAX, new Troubles());
+        return DiskStore.open(directory, CONTENTS_MAX, Duration.ofDays(1), new Troubles());
     }
 }

@@ -13,6 +13,7 @@ import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.Stamp;
 import io.murmur.sidecar.health.Troubles;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -105,6 +106,6 @@ class StoredElectionsTest {
     }
 
     private DiskStore open() throws StoreException {
-        return DiskStore.open(directory, 1 << 20, new Troubles());
+        return DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles());
     }
 }
