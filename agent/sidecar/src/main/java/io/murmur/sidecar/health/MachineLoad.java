@@ -3,11 +3,11 @@ package io.murmur.sidecar.health;
 import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 
-/** How busy the agent's machine is. */
+/** Reads the load of the agent's machine. */
 public final class MachineLoad {
     private MachineLoad() {}
 
-    /** Returns the load in the last minute for each processor: 1 is a machine that is just busy. Negative if that is not known. */
+    /** Returns the one-minute load average per processor, so 1 means fully loaded. Negative if unavailable. */
     public static double now() {
         OperatingSystemMXBean machine = ManagementFactory.getOperatingSystemMXBean();
         return machine.getSystemLoadAverage() / machine.getAvailableProcessors();

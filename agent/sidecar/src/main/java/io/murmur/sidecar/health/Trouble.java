@@ -1,34 +1,34 @@
 package io.murmur.sidecar.health;
 
-/** A kind of trouble that a running agent can be in. An agent is in each of them at most once at a time. */
+/** A kind of health problem of a running agent. Each is either active or not. */
 public enum Trouble {
-    /** What the agent holds does not reach its disk. */
+    /** The agent cannot persist its state. */
     STORE(true),
-    /** The agent's clock and the clocks of the other members differ too much. */
+    /** The agent's clock is skewed too far from those of the other members. */
     CLOCK(false),
-    /** Another agent speaks with this agent's key. One of the two is silent, and its stage of life says that it is not ready. */
+    /** Another agent has the same key pair. One of the two goes silent, and its lifecycle state makes it not ready. */
     IDENTITY(true),
-    /** The agent's memory is nearly used up. */
+    /** The agent is at or near its memory limits. */
     MEMORY(true),
-    /** Datagrams arrive that none of the agent's keys opens. */
+    /** Datagrams arrive that none of the agent's keys decrypts. */
     KEY(true),
-    /** No seed of the agent has answered yet. */
+    /** No seed has responded yet. */
     SEEDS(true),
-    /** Others are told to send to an address from which the agent does not reach its seeds. */
+    /** The advertised address is not the one from which the agent reaches its seeds. */
     ADDRESS(true),
-    /** The receiver of the agent's signals does not take them. */
+    /** Telemetry exports fail. */
     TELEMETRY(true),
-    /** The file with the agent's passport holds none that is valid for it now. */
+    /** The passport file contains no passport that is currently valid for this agent. */
     PASSPORT(true),
-    /** The file with the tokens of the API has a fault. */
+    /** The API's token file is invalid. */
     TOKENS(true),
-    /** The API's certificate ends soon, or its files have a fault. */
+    /** The API's certificate expires soon, or its files are invalid. */
     CERTIFICATE(true),
-    /** The ledger is not founded, or a shard lacks a leader, a member or room. Gossip goes on without it. */
+    /** The ledger is not founded, or a shard lacks a leader, a member or space. Gossip is unaffected. */
     LEDGER(true),
-    /** The record of changes cannot be written. */
+    /** The audit log cannot be written. */
     AUDIT(true),
-    /** The voters cannot decide. Gossip and the ledger go on without them. */
+    /** The voters cannot decide. Gossip and the ledger are unaffected. */
     QUORUM(true);
 
     private final boolean ready;
@@ -37,7 +37,7 @@ public enum Trouble {
         this.ready = ready;
     }
 
-    /** Whether an agent in this trouble can still do what its application asks of it. */
+    /** Returns whether an agent with this trouble can still serve its application. */
     public boolean ready() {
         return ready;
     }

@@ -7,73 +7,73 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The troubles that an agent is in now. A trouble is logged once when it begins and once when it ends, and not again while it
- * lasts, however often it is reported. For any thread.
+ * An agent's active troubles. Each is logged once when it is raised and once when it is cleared, however often it is
+ * reported in between. Thread-safe.
  */
 public final class Troubles {
     private static final Logger LOG = System.getLogger(Troubles.class.getName());
 
-    private final Map<Trouble, Report> current = new EnumMap<>(Trouble.class);
-    private volatile Listener listener = (report, begins) -> {};
+    private final Map<Trouble, Report> active = new EnumMap<>(Trouble.class);
+    private volatile Listener listener = (report, raised) -> {};
 
     /**
-     * One trouble and why the agent is in it.
+     * An active trouble.
      *
-     * @param reason one sentence for operators: what is wrong and what mends it
+     * @param reason one sentence for operators: what is wrong and how to fix it
      */
     public record Report(Trouble trouble, String reason) {}
 
-    /** Is told when a trouble begins or ends, on the thread that reports it. */
+    /** Called on the reporting thread when a trouble is raised or cleared. */
     @FunctionalInterface
     public interface Listener {
-        void changed(Report report, boolean begins);
+        void changed(Report report, boolean raised);
     }
 
-    /** Has a listener told from now on. */
-    public void listen(Listener told) {
-        listener = told;
+    /** Sets the only listener. */
+    public void listen(Listener next) {
+        listener = next;
     }
 
-    /** Reports a trouble; a trouble that lasts already only gets the new reason. */
+    /** Raises a trouble. If it is already active, only its reason is updated. */
     public void begin(Trouble trouble, String reason) {
-        boolean began;
-        synchronized (current) {
-            began = current.put(trouble, new Report(trouble, reason)) == null;
+        boolean raised;
+        synchronized (active) {
+            raised = active.put(trouble, new Report(trouble, reason)) == null;
         }
-        if (began) {
+        if (raised) {
             LOG.log(Logger.Level.WARNING, reason);
             listener.changed(new Report(trouble, reason), true);
         }
     }
 
-    /** Reports that a trouble is over; nothing happens if the agent is not in it. */
-    public void end(Trouble trouble, String how) {
-        boolean ended;
-        synchronized (current) {
-            ended = current.remove(trouble) != null;
+    /** Clears a trouble and logs the message. Does nothing if the trouble is not active. */
+    public void end(Trouble trouble, String message) {
+        boolean cleared;
+        synchronized (active) {
+            cleared = active.remove(trouble) != null;
         }
-        if (ended) {
-            LOG.log(Logger.Level.INFO, how);
-            listener.changed(new Report(trouble, how), false);
+        if (cleared) {
+            LOG.log(Logger.Level.INFO, message);
+            listener.changed(new Report(trouble, message), false);
         }
     }
 
-    /** Why the agent is in a trouble; empty if it is not. */
+    /** Returns the reason for a trouble, or an empty string if it is not active. */
     public String reason(Trouble trouble) {
-        synchronized (current) {
-            Report report = current.get(trouble);
+        synchronized (active) {
+            Report report = active.get(trouble);
             return report == null ? "" : report.reason();
         }
     }
 
-    /** The current troubles, in the order of {@link Trouble}. */
+    /** Returns the active troubles, in the order of {@link Trouble}. */
     public Collection<Report> now() {
-        synchronized (current) {
-            return List.copyOf(current.values());
+        synchronized (active) {
+            return List.copyOf(active.values());
         }
     }
 
-    /** Whether the agent can do what its application asks of it, whatever troubles it is in. */
+    /** Returns whether the agent can serve its application despite its active troubles. */
     public boolean ready() {
         return now().stream().allMatch(report -> report.trouble().ready());
     }

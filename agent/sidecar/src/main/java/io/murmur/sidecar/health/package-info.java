@@ -1,6 +1,6 @@
 /**
- * The troubles of a running agent. Its health, its log and its metrics all take them from
- * {@link io.murmur.sidecar.health.Troubles}.
+ * The health problems (troubles) of a running agent. {@link io.murmur.sidecar.health.Troubles} is their single source
+ * for the health API, the log and the metrics.
  */
 @NullMarked
 package io.murmur.sidecar.health;

@@ -16,23 +16,20 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** Prints the log of the process. {@link RepeatFilter} keeps repeated lines out. */
+/** Prints the process's log, rate-limited by a {@link RepeatFilter}. */
 public final class Console extends Handler implements AutoCloseable {
-    /**
-     * The parent of all loggers of this software. The field keeps it alive, because the JDK forgets the level of a logger
-     * without references.
-     */
-    private static final Logger OWN = Logger.getLogger("io.murmur");
+    /** The parent of all Murmur loggers. Referenced here because the JDK drops an unreferenced logger and its level. */
+    private static final Logger MURMUR = Logger.getLogger("io.murmur");
 
-    private static final Logger ALL = Logger.getLogger("");
+    private static final Logger ROOT = Logger.getLogger("");
 
     private final PrintWriter out;
     private final LongSupplier nanos;
     private final RepeatFilter repeats = new RepeatFilter();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("murmur-log").factory());
-    private final List<Handler> before = new ArrayList<>();
-    private boolean planned;
+    private final List<Handler> previous = new ArrayList<>();
+    private boolean scheduled;
 
     Console(PrintWriter out, Config.Log settings, LongSupplier nanos) {
         this.out = out;
@@ -41,23 +38,23 @@ public final class Console extends Handler implements AutoCloseable {
         setLevel(level(settings.level()));
     }
 
-    /** Starts to print the log, and replaces the earlier output. */
+    /** Installs a console in place of the root logger's handlers. */
     public static Console install(PrintWriter out, Config.Log settings) {
         Console console = new Console(out, settings, System::nanoTime);
-        for (Handler other : ALL.getHandlers()) {
-            console.before.add(other);
-            ALL.removeHandler(other);
+        for (Handler other : ROOT.getHandlers()) {
+            console.previous.add(other);
+            ROOT.removeHandler(other);
         }
-        ALL.addHandler(console);
-        OWN.setLevel(console.getLevel());
+        ROOT.addHandler(console);
+        MURMUR.setLevel(console.getLevel());
         LastingLog.keep();
         return console;
     }
 
-    /** Prints lines from another level on. */
-    public void from(LogLevel least) {
-        setLevel(level(least));
-        OWN.setLevel(getLevel());
+    /** Sets the minimum level to print. */
+    public void from(LogLevel minimum) {
+        setLevel(level(minimum));
+        MURMUR.setLevel(getLevel());
     }
 
     private static Formatter formatter(LogFormat format) {
@@ -85,25 +82,25 @@ public final class Console extends Handler implements AutoCloseable {
                 if (repeats.admits(line, now)) {
                     print(List.of(line));
                 } else {
-                    plan();
+                    scheduleSummaries();
                 }
             }
         }
     }
 
-    /** Plans the summary of lines that were left out, in case nothing else is logged. */
-    private void plan() {
-        if (!planned && !thread.isShutdown()) {
-            planned = true;
-            var _ = thread.schedule(this::tellWhatWasLeftOut, RepeatFilter.WINDOW_NANOS, TimeUnit.NANOSECONDS);
+    /** Schedules the summaries of suppressed lines, in case nothing else is logged to trigger them. */
+    private void scheduleSummaries() {
+        if (!scheduled && !executor.isShutdown()) {
+            scheduled = true;
+            var _ = executor.schedule(this::tellWhatWasLeftOut, RepeatFilter.WINDOW_NANOS, TimeUnit.NANOSECONDS);
         }
     }
 
     synchronized void tellWhatWasLeftOut() {
-        planned = false;
+        scheduled = false;
         print(repeats.over(nanos.getAsLong()));
         if (repeats.leavesOut()) {
-            plan();
+            scheduleSummaries();
         }
     }
 
@@ -117,13 +114,13 @@ public final class Console extends Handler implements AutoCloseable {
         out.flush();
     }
 
-    /** Prints the summary of lines that were left out, and restores the earlier output. */
+    /** Prints the pending summaries and restores the previous handlers. */
     @Override
     public synchronized void close() {
-        ALL.removeHandler(this);
-        before.forEach(ALL::addHandler);
-        before.clear();
-        thread.shutdownNow();
+        ROOT.removeHandler(this);
+        previous.forEach(ROOT::addHandler);
+        previous.clear();
+        executor.shutdownNow();
         print(repeats.all());
     }
 }

@@ -7,41 +7,40 @@ import io.murmur.sidecar.node.View;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/**
- * Notices that an agent is cut off: none of the members that it knew answers, or it hears of no leader at the top of the tree.
- */
+/** Detects that an agent is cut off: none of its known members responds, or the tree's root leader is not heard. */
 final class CutOffWatch {
     private static final Logger LOG = System.getLogger(CutOffWatch.class.getName());
 
     /**
-     * The number of looks, one a second, that must agree. A new leader is elected and known everywhere within a few seconds.
+     * Consecutive one-second ticks before the warning. A new leader is elected and known everywhere within a few
+     * seconds.
      */
     static final int LOOKS = 5;
 
-    private int looks;
+    private int ticks;
 
-    /** Looks once. Logs a line when the agent becomes cut off, and another when it is in touch again. */
+    /** Logs one line when the agent becomes cut off, and one when it reconnects. */
     void look(View view) {
         if (view.lifecycle() != Lifecycle.READY) {
-            looks = 0; // the agent still looks for the swarm, or leaves it
+            ticks = 0; // still joining, or leaving
             return;
         }
-        String why = why(view);
-        if (why.isEmpty()) {
-            if (looks >= LOOKS) {
-                LOG.log(Level.INFO, "this agent is in touch with the swarm again");
+        String reason = reason(view);
+        if (reason.isEmpty()) {
+            if (ticks >= LOOKS) {
+                LOG.log(Level.INFO, "this agent has reconnected to the swarm");
             }
-            looks = 0;
-        } else if (++looks == LOOKS) {
-            LOG.log(Level.WARNING, "this agent is cut off from the swarm: " + why);
+            ticks = 0;
+        } else if (++ticks == LOOKS) {
+            LOG.log(Level.WARNING, "this agent is cut off from the swarm: " + reason);
         }
     }
 
-    private static String why(View view) {
+    private static String reason(View view) {
         Roster roster = view.roster();
         if (roster.live() <= 1 && roster.any(member -> member.status() == Status.DEAD)) {
-            return "no other member answers any more";
+            return "no other member responds; check the network";
         }
-        return view.tree() != null && view.tree().cutOff() ? "no word from the leader at the top of the tree" : "";
+        return view.tree() != null && view.tree().cutOff() ? "no heartbeat from the root leader; check the network" : "";
     }
 }

@@ -12,43 +12,43 @@ import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Logs what people want to know of questions and voters. */
+/** Logs questions, their results and changes to the voter set. */
 final class DecisionLines {
     private static final Logger LOG = System.getLogger(DecisionLines.class.getName());
 
-    /** The beginning of an id, which is enough for commands. */
+    /** The length of an id prefix that commands accept. */
     private static final int ID_SHOWN = 12;
 
     private static final int TEXT_SHOWN_MAX = 60;
 
-    /** Characters with which the text of a stranger could look like another line. */
+    /** Characters with which another member's text could forge a log line. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+");
 
-    private final DecisionView known;
+    private final DecisionView view;
     private final LongFunction<String> names;
 
     /**
-     * Lines of an agent that knows this much.
+     * Creates a logger for one view of the decisions.
      *
-     * @param names how people call the agent with an id
+     * @param names maps an agent's id to a human-readable name
      */
-    DecisionLines(DecisionView known, LongFunction<String> names) {
-        this.known = known;
+    DecisionLines(DecisionView view, LongFunction<String> names) {
+        this.view = view;
         this.names = names;
     }
 
-    /** Logs an event, unless only operators of dashboards care. */
+    /** Logs an event, unless it matters only for metrics. */
     void log(DecisionEvent event) {
         switch (event) {
             case DecisionEvent.EpochBegan began
             when began.isVoter() && !began.wasVoter() ->
-                LOG.log(Level.INFO, "this agent is a voter from now on, one of {0}", String.valueOf(began.voters()));
+                LOG.log(Level.INFO, "this agent is now one of {0} voters", String.valueOf(began.voters()));
             case DecisionEvent.EpochBegan began
             when began.wasVoter() && !began.isVoter() ->
-                LOG.log(Level.WARNING, "this agent has no vote any more; `murmur voters` says why");
+                LOG.log(Level.WARNING, "this agent is no longer a voter; `murmur voters` shows why");
             case DecisionEvent.Asked(Hash question, long author) ->
                 LOG.log(Level.INFO, "{0} asks: {1}", names.apply(author), text(question));
-            case DecisionEvent.Decided decided -> ended(decided.result());
+            case DecisionEvent.Decided decided -> logResult(decided.result());
             case DecisionEvent.Contradicted(Evidence.Lie lie, long voter) ->
                 LOG.log(
                         Level.WARNING,
@@ -56,8 +56,8 @@ final class DecisionLines {
                         names.apply(voter),
                         switch (lie) {
                             case ANSWERS -> "two answers to one question";
-                            case PROPOSALS -> "two proposals where one is due";
-                            case VOTES -> "two votes where one is due";
+                            case PROPOSALS -> "two conflicting proposals";
+                            case VOTES -> "two conflicting votes";
                         });
             case DecisionEvent.EpochBegan _,
                     DecisionEvent.Voted _,
@@ -67,12 +67,12 @@ final class DecisionLines {
         }
     }
 
-    private void ended(QuestionResult result) {
+    private void logResult(QuestionResult result) {
         String text = text(result.question());
         switch (result.outcome()) {
             case DECIDED -> LOG.log(Level.INFO, "the voters chose {0}: {1}", choice(result), text);
-            case NO_QUORUM -> LOG.log(Level.INFO, "the voters chose nothing, since no answer had a quorum: {0}", text);
-            case CANCELLED -> LOG.log(Level.INFO, "a question was taken back: {0}", text);
+            case NO_QUORUM -> LOG.log(Level.INFO, "no choice reached a quorum: {0}", text);
+            case CANCELLED -> LOG.log(Level.INFO, "a question was cancelled: {0}", text);
         }
     }
 
@@ -83,7 +83,7 @@ final class DecisionLines {
                 : line(asked.question().choices().get(result.choice() - 1));
     }
 
-    /** Returns the beginning of a question's text, with its id. */
+    /** Returns a question's truncated text and its id. */
     private String text(Hash question) {
         String id = "question " + question.hex().substring(0, ID_SHOWN);
         AskedQuestion asked = find(question);
@@ -91,11 +91,11 @@ final class DecisionLines {
     }
 
     private @Nullable AskedQuestion find(Hash question) {
-        return known.open().stream()
+        return view.open().stream()
                 .map(DecisionView.Poll::asked)
                 .filter(asked -> asked.id().equals(question))
                 .findFirst()
-                .orElse(known.closed().get(question));
+                .orElse(view.closed().get(question));
     }
 
     private static String line(String text) {

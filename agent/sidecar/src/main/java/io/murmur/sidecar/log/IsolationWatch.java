@@ -15,17 +15,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports that an agent does not find its swarm: its seeds do not answer, or agents with another key send to it. Its host calls
- * {@link #look} once in a while.
+ * Reports that an agent cannot find its swarm: its seeds do not respond, or it receives datagrams under another key.
+ * The host calls {@link #look} periodically.
  */
 public final class IsolationWatch implements Observer {
-    /** A running seed answers the first request. Four more requests follow within this time. */
+    /** A running seed responds to the first request. Four retries fit into this timeout. */
     static final long SILENCE_NANOS = 5_000_000_000L;
 
-    /** An agent without an answer sends again every few seconds, so the trouble is over after this silence. */
+    /** An agent that gets no response retries every few seconds, so this much silence clears the trouble. */
     static final long QUIET_NANOS = 60_000_000_000L;
 
-    /** The number of datagrams that cannot be opened before the trouble is reported. Anybody could send a single one. */
+    /** Rejected datagrams before the trouble is raised. A single one may be stray traffic. */
     static final int CALLS = 3;
 
     private volatile List<HostPort> seeds;
@@ -34,29 +34,29 @@ public final class IsolationWatch implements Observer {
 
     private boolean joining;
     private long joiningNanos;
-    private int calls;
-    private long calledNanos;
-    private @Nullable Call last;
+    private int rejections;
+    private long rejectedNanos;
+    private @Nullable Rejection last;
 
-    /** A datagram that could not be opened. */
-    private record Call(Opening opening, InetSocketAddress from) {
-        String why() {
-            String who = Addresses.text(Addresses.of(from)) + " speaks to this agent, which cannot open what it says: ";
-            return who
+    /** A datagram that could not be decrypted. */
+    private record Rejection(Opening opening, InetSocketAddress from) {
+        String reason() {
+            String prefix = "cannot decrypt datagrams from " + Addresses.text(Addresses.of(from)) + ": ";
+            return prefix
                     + switch (opening) {
                         case OTHER_KEY -> "its first key is not among this agent's security.keys";
-                        case OTHER_SWARM -> "it is of another swarm.id";
-                        case OTHER_VERSION -> "it speaks version 1, which security.envelopeMin refuses";
+                        case OTHER_SWARM -> "it has a different swarm.id";
+                        case OTHER_VERSION -> "it uses envelope version 1, which security.envelopeMin rejects; upgrade it";
                         default ->
-                            "it has another key or another swarm.id, or something changes the datagrams on their way";
+                            "it has a different key or swarm.id, or the datagrams are corrupted in transit";
                     };
         }
     }
 
     /**
-     * Watches one agent.
+     * Creates a watch for one agent.
      *
-     * @param seeds the addresses where the agent looks for its swarm
+     * @param seeds the configured seed addresses
      */
     public IsolationWatch(List<HostPort> seeds, Troubles troubles, LongSupplier nanos) {
         this.seeds = seeds;
@@ -76,50 +76,50 @@ public final class IsolationWatch implements Observer {
     public synchronized void unopened(Opening opening, InetSocketAddress from) {
         boolean noise = opening == Opening.MALFORMED || opening == Opening.REPLAYED;
         if (!noise) {
-            calls++;
-            calledNanos = nanos.getAsLong();
-            last = new Call(opening, from);
+            rejections++;
+            rejectedNanos = nanos.getAsLong();
+            last = new Rejection(opening, from);
         }
     }
 
-    /** Does the same as {@link #look()} after the agent's seeds may have changed. */
-    public void look(List<HostPort> seedsNow) {
-        seeds = seedsNow;
+    /** Updates the seeds, which a reload may have changed, and calls {@link #look()}. */
+    public void look(List<HostPort> currentSeeds) {
+        seeds = currentSeeds;
         look();
     }
 
-    /** Begins and ends the troubles, as the time requires. */
+    /** Raises or clears the troubles whose timeouts have passed. */
     public void look() {
         long now = nanos.getAsLong();
-        boolean lost;
-        boolean found;
-        @Nullable Call call;
+        boolean timedOut;
+        boolean joined;
+        @Nullable Rejection rejection;
         synchronized (this) {
-            lost = joining && now - joiningNanos >= SILENCE_NANOS;
-            found = !joining;
-            if (now - calledNanos >= QUIET_NANOS) {
-                calls = 0;
+            timedOut = joining && now - joiningNanos >= SILENCE_NANOS;
+            joined = !joining;
+            if (now - rejectedNanos >= QUIET_NANOS) {
+                rejections = 0;
             }
-            call = calls >= CALLS ? last : null;
+            rejection = rejections >= CALLS ? last : null;
         }
-        if (lost) {
-            troubles.begin(Trouble.SEEDS, silence());
-        } else if (found) {
-            troubles.end(Trouble.SEEDS, "a seed has answered, or none is left to wait for");
+        if (timedOut) {
+            troubles.begin(Trouble.SEEDS, seedsReason());
+        } else if (joined) {
+            troubles.end(Trouble.SEEDS, "a seed has responded, or none is left to wait for");
         }
-        if (call != null) {
-            troubles.begin(Trouble.KEY, call.why());
+        if (rejection != null) {
+            troubles.begin(Trouble.KEY, rejection.reason());
         } else {
-            troubles.end(Trouble.KEY, "nobody speaks to this agent with another key any more");
+            troubles.end(Trouble.KEY, "datagrams that cannot be decrypted have stopped arriving");
         }
     }
 
-    private String silence() {
-        String asked = seeds.isEmpty()
-                ? "members remembered from before the start"
+    private String seedsReason() {
+        String tried = seeds.isEmpty()
+                ? "peers saved by the previous run"
                 : "agent.join: " + seeds.stream().map(HostPort::toString).collect(Collectors.joining(", "));
-        return "no answer from any seed (" + asked
-                + "), still asking: a name must have an address, and an agent must run there, be reached by UDP, and have"
-                + " the same security.keys and swarm.id";
+        return "no answer from any seed (" + tried
+                + "), retrying: check that the name resolves, and that an agent runs there, is reachable over UDP"
++ " and has the same security.keys and swarm.id";
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.logging.Formatter;
 import java.util.logging.LogRecord;
 
-/** Formats the log for programs, one JSON object a line. */
+/** Formats the log as one JSON object per line. */
 final class JsonLines extends Formatter {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -35,7 +35,7 @@ final class JsonLines extends Formatter {
         try {
             return MAPPER.writeValueAsString(fields) + System.lineSeparator();
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("texts can be written", e);
+            throw new IllegalStateException("a map of strings is always serialisable", e);
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Members with the same news at about the same time. One line names a few of them and counts the rest. */
+/** Members that made the same transition at about the same time. The log line names a few and counts the rest. */
 final class MemberList {
     private static final int NAMED_MAX = 3;
 
@@ -25,7 +25,7 @@ final class MemberList {
         return count;
     }
 
-    /** Returns {@code ben at 10.0.0.2:7946}, or {@code 40 members} with the first of them in brackets. */
+    /** Returns {@code ben at 10.0.0.2:7946}, or {@code 40 members} with the first few in brackets. */
     @Override
     public String toString() {
         List<String> names = named.stream().map(MemberList::text).toList();
@@ -38,7 +38,7 @@ final class MemberList {
                 : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 
-    /** Returns the name and address of a member. */
+    /** Returns a member's name and address. */
     static String text(Member member) {
         return member.name() + " at " + Addresses.text(member.address());
     }

@@ -5,27 +5,26 @@ import io.murmur.protocol.roster.Status;
 import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a member, with the line for one member and for several. {@code {0}} stands for their names. */
+/** A change of a member's status, with its log message in the singular and plural. {@code {0}} stands for the names. */
 enum MemberNews {
     MET(Level.INFO, "this agent joined the swarm of {0}", "this agent joined the swarm of {0}"),
     JOINED(Level.INFO, "{0} joined", "{0} joined"),
-    SUSPECTED(Level.DEBUG, "{0} does not answer", "{0} do not answer"),
-    HEARD(Level.DEBUG, "{0} answers", "{0} answer"),
+    SUSPECTED(Level.DEBUG, "{0} is suspect", "{0} are suspect"),
+    HEARD(Level.DEBUG, "{0} is alive", "{0} are alive"),
     DEAD(Level.WARNING, "{0} is dead", "{0} are dead"),
     LEFT(Level.INFO, "{0} left", "{0} left"),
     BACK(Level.INFO, "{0} is back", "{0} are back");
 
     private final Level level;
-    private final String one;
-    private final String many;
+    private final String singular;
+    private final String plural;
 
-    MemberNews(Level level, String one, String many) {
+    MemberNews(Level level, String singular, String plural) {
         this.level = level;
-        this.one = one;
-        this.many = many;
+        this.singular = singular;
+        this.plural = plural;
     }
 
-    /** Returns what a change means. */
     static MemberNews of(MemberChanged change) {
         @Nullable Status before = change.before();
         return switch (change.member().status()) {
@@ -41,6 +40,6 @@ enum MemberNews {
     }
 
     String message(int count) {
-        return count == 1 ? one : many;
+        return count == 1 ? singular : plural;
     }
 }

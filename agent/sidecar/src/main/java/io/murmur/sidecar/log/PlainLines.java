@@ -11,14 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats the log for people: time, level, message, and the current span if there is one. */
+/** Formats the log as human-readable text: time, level, message, and the current span if there is one. */
 final class PlainLines extends Formatter {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
     /**
-     * Characters that are replaced by a space. Members choose their names, and must not be able to forge a line or control a
-     * terminal.
+     * Replaced by a space. Members choose their own names, and must not be able to forge a line or control a terminal.
      */
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u2028\\u2029]+");
 
@@ -33,7 +32,7 @@ final class PlainLines extends Formatter {
                 .formatted(time, level(line.getLevel()), CONTROL.matcher(text).replaceAll(" "), span());
     }
 
-    /** Returns the name that the configuration uses for a level. */
+    /** Returns a level's name as the configuration spells it. */
     static String level(Level level) {
         int value = level.intValue();
         return value >= Level.SEVERE.intValue()
@@ -46,7 +45,7 @@ final class PlainLines extends Formatter {
         return span.isValid() ? " trace_id=" + span.getTraceId() + " span_id=" + span.getSpanId() : "";
     }
 
-    /** Returns the root cause and the place in this software, on one line. The JSON format has the whole stack trace. */
+    /** Returns the root cause and its Murmur frames on one line. The JSON format has the full stack trace. */
     private static String trace(Throwable thrown) {
         Throwable last = thrown;
         while (last.getCause() != null) {

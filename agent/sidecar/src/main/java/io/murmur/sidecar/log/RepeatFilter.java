@@ -12,29 +12,30 @@ import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 
 /**
- * Protects the log from floods. It lets the same line through once a minute, and at most {@value #DIFFERENT_MAX} lines that
- * differ only in their parameters. The rest is counted, and summed up when the minute is over. Belongs to one {@link Console}.
+ * Rate-limits the log. Within a one-minute window it admits each line once, and at most {@value #DIFFERENT_MAX} lines
+ * of one kind (same logger and template). The rest are counted, and summarised when the window closes. Guarded by its
+ * {@link Console}.
  */
 final class RepeatFilter {
     static final long WINDOW_NANOS = 60_000_000_000L;
 
-    /** The most different lines of one kind in a minute. */
+    /** The maximum number of distinct lines of one kind in a window. */
     static final int DIFFERENT_MAX = 10;
 
-    /** The most kinds that are remembered. If there are more, the minute of the oldest one ends early. */
+    /** The maximum number of open windows. Beyond it, the oldest closes early. */
     static final int KINDS_MAX = 256;
 
     private static final Formatter TEXT = new SimpleFormatter();
 
-    /** The kinds by logger and message, in the order in which their minutes began. */
+    /** The open windows by logger and template, oldest first. */
     private final Map<String, Kind> kinds = new LinkedHashMap<>();
 
-    /** The lines that differ only in their parameters, within one minute. */
+    /** One window of lines that differ only in their parameters. */
     private static final class Kind {
         private final long sinceNanos;
         private final Set<String> admitted = new HashSet<>();
         private LogRecord last;
-        private int leftOut;
+        private int suppressed;
 
         Kind(LogRecord first, long sinceNanos) {
             this.last = first;
@@ -45,14 +46,14 @@ final class RepeatFilter {
             boolean admits = admitted.size() < DIFFERENT_MAX && admitted.add(TEXT.formatMessage(line));
             if (!admits) {
                 last = line;
-                leftOut++;
+                suppressed++;
             }
             return admits;
         }
 
-        /** Returns the last line that was left out, with the number of all that were. */
+        /** Returns the last suppressed line, with the number suppressed. */
         LogRecord summary() {
-            String count = leftOut == 1 ? "1 more line" : leftOut + " more lines";
+            String count = suppressed == 1 ? "1 more line" : suppressed + " more lines";
             LogRecord summary =
                     new LogRecord(last.getLevel(), TEXT.formatMessage(last) + " (" + count + " like this in a minute)");
             summary.setLoggerName(last.getLoggerName());
@@ -60,15 +61,15 @@ final class RepeatFilter {
         }
     }
 
-    /** Returns whether to print a line. Counts it if not. */
+    /** Returns whether to print a line, and counts it if not. */
     boolean admits(LogRecord line, long nowNanos) {
         return kinds.computeIfAbsent(line.getLoggerName() + " " + line.getMessage(), _ -> new Kind(line, nowNanos))
                 .admits(line);
     }
 
-    /** Ends the minutes that are over. Returns the summaries of what was left out. */
+    /** Closes the expired windows and returns their summaries. */
     List<LogRecord> over(long nowNanos) {
-        List<LogRecord> told = new ArrayList<>();
+        List<LogRecord> summaries = new ArrayList<>();
         Iterator<Kind> oldestFirst = kinds.values().iterator();
         while (oldestFirst.hasNext()) {
             Kind kind = oldestFirst.next();
@@ -76,25 +77,25 @@ final class RepeatFilter {
                 break;
             }
             oldestFirst.remove();
-            if (kind.leftOut > 0) {
-                told.add(kind.summary());
+            if (kind.suppressed > 0) {
+                summaries.add(kind.summary());
             }
         }
-        return told;
+        return summaries;
     }
 
-    /** Ends all minutes. Returns the summaries of what was left out. */
+    /** Closes all windows and returns their summaries. */
     List<LogRecord> all() {
-        List<LogRecord> told = kinds.values().stream()
-                .filter(kind -> kind.leftOut > 0)
+        List<LogRecord> summaries = kinds.values().stream()
+                .filter(kind -> kind.suppressed > 0)
                 .map(Kind::summary)
                 .toList();
         kinds.clear();
-        return told;
+        return summaries;
     }
 
-    /** Returns whether any line was left out and not yet summed up. */
+    /** Returns whether any suppressed line awaits its summary. */
     boolean leavesOut() {
-        return kinds.values().stream().anyMatch(kind -> kind.leftOut > 0);
+        return kinds.values().stream().anyMatch(kind -> kind.suppressed > 0);
     }
 }

@@ -21,125 +21,123 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs what happens to the swarm as its agent sees it. If the same happens to many members at once, it logs one line for all. A
- * thread of its own writes the lines, so the agent's loop never waits for a terminal.
+ * Logs swarm events as this agent sees them, coalescing the same change to many members into one line. Lines are
+ * written on a separate thread, so the event loop never blocks on a terminal.
  */
 public final class SwarmLog implements Observer, AutoCloseable {
     private static final Logger LOG = System.getLogger(SwarmLog.class.getName());
 
-    /** Events of one kind within this time become one line. */
-    private static final long GATHERED_NANOS = 200_000_000L;
+    /** Events of one kind within this window become one line. */
+    private static final long COALESCE_NANOS = 200_000_000L;
 
-    /** The least time between two lines of one kind, because news takes seconds to arrive from all of a large swarm. */
-    private static final long APART_NANOS = 5_000_000_000L;
+    /** The minimum interval between two lines of one kind. Updates from a large swarm arrive over several seconds. */
+    private static final long INTERVAL_NANOS_MIN = 5_000_000_000L;
 
-    private final Map<MemberNews, MemberList> gathered = new EnumMap<>(MemberNews.class);
-    private final Map<MemberNews, Long> toldNanos = new EnumMap<>(MemberNews.class);
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofVirtual().name("murmur-chronicle").factory());
+    private final Map<MemberNews, MemberList> pending = new EnumMap<>(MemberNews.class);
+    private final Map<MemberNews, Long> loggedNanos = new EnumMap<>(MemberNews.class);
+    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofVirtual().name("murmur-swarm-log").factory());
     private volatile boolean joining;
     private volatile @Nullable Node node;
 
-    /** Starts to watch whether the agent is cut off. */
-    public void begin(Node begun) {
-        node = begun;
-        CutOffWatch horizon = new CutOffWatch();
-        var _ = thread.scheduleAtFixedRate(() -> horizon.look(begun.view()), 1, 1, TimeUnit.SECONDS);
+    /** Starts checking every second whether the agent is cut off. */
+    public void begin(Node started) {
+        node = started;
+        CutOffWatch watch = new CutOffWatch();
+        var _ = executor.scheduleAtFixedRate(() -> watch.look(started.view()), 1, 1, TimeUnit.SECONDS);
     }
 
     @Override
     public void event(Event event) {
         switch (event) {
-            case Event.MemberChanged change -> gather(change);
-            case Event.LifecycleChanged(Lifecycle lifecycle) -> lived(lifecycle);
-            case TreeEvent.Elected elected -> elected(elected);
+            case Event.MemberChanged change -> coalesce(change);
+            case Event.LifecycleChanged(Lifecycle lifecycle) -> onLifecycle(lifecycle);
+            case TreeEvent.Elected elected -> onElection(elected);
             case TreeEvent.Regrouped(int level, long _, long group)
-            when level == 0 -> tell(Level.INFO, "this agent is a member of group {0}", id(group));
-            case DecisionEvent decision -> after(GATHERED_NANOS, () -> decided(decision));
+            when level == 0 -> logAsync(Level.INFO, "this agent is a member of group {0}", id(group));
+            case DecisionEvent decision -> after(COALESCE_NANOS, () -> onDecision(decision));
             default -> {}
         }
     }
 
-    /** Logs what happened to a question. Its text is known as soon as the agent has shown it. */
-    private void decided(DecisionEvent event) {
-        Node known = node;
+    /** Called after a delay, so that the published view already contains the question's text. */
+    private void onDecision(DecisionEvent event) {
+        Node current = node;
         DecisionView decisions =
-                known == null ? DecisionView.NONE : known.decisions().view();
+                current == null ? DecisionView.NONE : current.decisions().view();
         new DecisionLines(decisions, this::name).log(event);
     }
 
-    private void lived(Lifecycle lifecycle) {
+    private void onLifecycle(Lifecycle lifecycle) {
         switch (lifecycle) {
             case JOINING -> joining = true;
-            case READY -> after(GATHERED_NANOS, () -> joining = false);
-            case LEAVING -> tell(Level.INFO, "this agent leaves the swarm");
-            case LEFT -> tell(Level.INFO, "this agent has left the swarm");
+            case READY -> after(COALESCE_NANOS, () -> joining = false);
+            case LEAVING -> logAsync(Level.INFO, "this agent is leaving the swarm");
+            case LEFT -> logAsync(Level.INFO, "this agent has left the swarm");
             case NEW, SILENT -> {}
         }
     }
 
-    // --- members ---------------------------------------------------------------------------------------------------
 
-    private void gather(Event.MemberChanged change) {
-        MemberNews fate = MemberNews.of(change);
-        if (fate == MemberNews.JOINED && joining) {
-            fate = MemberNews.MET;
+    private void coalesce(Event.MemberChanged change) {
+        MemberNews transition = MemberNews.of(change);
+        if (transition == MemberNews.JOINED && joining) {
+            transition = MemberNews.MET;
         }
-        if (LOG.isLoggable(fate.level())) {
-            gather(fate, change.member());
-        }
-    }
-
-    private synchronized void gather(MemberNews fate, Member member) {
-        if (gathered.computeIfAbsent(fate, _ -> new MemberList()).add(member)) {
-            long wait = toldNanos.getOrDefault(fate, System.nanoTime() - APART_NANOS) + APART_NANOS - System.nanoTime();
-            after(Math.max(GATHERED_NANOS, wait), () -> tell(fate));
+        if (LOG.isLoggable(transition.level())) {
+            coalesce(transition, change.member());
         }
     }
 
-    private void tell(MemberNews fate) {
+    private synchronized void coalesce(MemberNews transition, Member member) {
+        if (pending.computeIfAbsent(transition, _ -> new MemberList()).add(member)) {
+            long wait = loggedNanos.getOrDefault(transition, System.nanoTime() - INTERVAL_NANOS_MIN) + INTERVAL_NANOS_MIN - System.nanoTime();
+            after(Math.max(COALESCE_NANOS, wait), () -> flush(transition));
+        }
+    }
+
+    private void flush(MemberNews transition) {
         MemberList members;
         synchronized (this) {
-            members = Objects.requireNonNull(gathered.remove(fate), "a line is planned when the first is gathered");
-            toldNanos.put(fate, System.nanoTime());
+            members = Objects.requireNonNull(pending.remove(transition), "a flush is scheduled only after a member is added");
+            loggedNanos.put(transition, System.nanoTime());
         }
-        LOG.log(fate.level(), fate.message(members.count()), members);
+        LOG.log(transition.level(), transition.message(members.count()), members);
     }
 
-    // --- leaders ---------------------------------------------------------------------------------------------------
 
-    private void elected(TreeEvent.Elected elected) {
+    private void onElection(TreeEvent.Elected elected) {
         String group = (elected.level() == 0 ? "group " : "level " + elected.level() + " group ") + id(elected.group());
         switch (elected.event()) {
             case ElectionEvent.BecameLeader(long term, long _) ->
-                tell(Level.INFO, "this agent leads {0} in term {1}", group, String.valueOf(term));
+                logAsync(Level.INFO, "this agent leads {0} in term {1}", group, String.valueOf(term));
             case ElectionEvent.Followed(long term, long leader) ->
                 after(
-                        GATHERED_NANOS,
+                        COALESCE_NANOS,
                         () -> LOG.log(
                                 Level.INFO, "{0} leads {1} in term {2}", name(leader), group, String.valueOf(term)));
             case ElectionEvent.SteppedDown(long _, ElectionEvent.Reason reason) ->
-                tell(
+                logAsync(
                         reason == ElectionEvent.Reason.LEASE_ENDED ? Level.WARNING : Level.INFO,
-                        "this agent leads {0} no more: {1}",
+                        "this agent stepped down as leader of {0}: {1}",
                         group,
-                        why(reason));
+                        describe(reason));
             default -> {}
         }
     }
 
-    private static String why(ElectionEvent.Reason reason) {
+    private static String describe(ElectionEvent.Reason reason) {
         return switch (reason) {
-            case LEASE_ENDED -> "no majority of its members answered in time";
-            case HIGHER_TERM -> "another election began";
-            case HANDED_OVER -> "it handed over";
-            case LEFT -> "it leaves";
+            case LEASE_ENDED -> "its lease expired because no quorum responded in time";
+            case HIGHER_TERM -> "another election started";
+            case HANDED_OVER -> "it transferred leadership";
+            case LEFT -> "it is leaving";
         };
     }
 
     private String name(long id) {
-        Node known = node;
-        Member member = known == null ? null : known.view().roster().find(id);
+        Node current = node;
+        Member member = current == null ? null : current.view().roster().find(id);
         return member == null ? id(id) : MemberList.text(member);
     }
 
@@ -147,25 +145,24 @@ public final class SwarmLog implements Observer, AutoCloseable {
         return HexFormat.of().toHexDigits(id);
     }
 
-    // --- the thread ------------------------------------------------------------------------------------------------
 
-    private void tell(Level level, String message, Object... about) {
-        after(0, () -> LOG.log(level, message, about));
+    private void logAsync(Level level, String message, Object... parameters) {
+        after(0, () -> LOG.log(level, message, parameters));
     }
 
-    private void after(long nanos, Runnable telling) {
-        if (!thread.isShutdown()) {
-            var _ = thread.schedule(telling, nanos, TimeUnit.NANOSECONDS);
+    private void after(long nanos, Runnable task) {
+        if (!executor.isShutdown()) {
+            var _ = executor.schedule(task, nanos, TimeUnit.NANOSECONDS);
         }
     }
 
-    /** Logs the events that wait, and ends. */
+    /** Logs the pending member changes and stops. */
     @Override
     public void close() {
-        thread.shutdownNow();
+        executor.shutdownNow();
         synchronized (this) {
-            gathered.forEach((fate, members) -> LOG.log(fate.level(), fate.message(members.count()), members));
-            gathered.clear();
+            pending.forEach((transition, members) -> LOG.log(transition.level(), transition.message(members.count()), members));
+            pending.clear();
         }
     }
 }

@@ -18,22 +18,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The address that other agents get for this one. An agent that is bound to all addresses of its machine picks the one from
- * which its datagrams reach a seed. It keeps that address. If a seed is later reached from another address, for example after a
- * move to another network, that is reported as a trouble.
+ * The address at which other agents reach this one. An agent bound to the wildcard address picks the source address of
+ * its route to a seed, and keeps it until it restarts. If that route changes, for example after a move to another
+ * network, the agent raises a trouble.
  *
- * @param address the address that other agents get
- * @param chosen whether the agent picked it, because none is configured
- * @param why the reason, for the log
+ * @param chosen whether the agent picked the address because none is configured
+ * @param reason the reason for the choice, for the log
  */
-record AdvertisedAddress(Address address, boolean chosen, String why) {
+record AdvertisedAddress(Address address, boolean chosen, String reason) {
     private static final Logger LOG = System.getLogger(AdvertisedAddress.class.getName());
 
     /**
-     * Picks the address: the configured one, or the bound one, or for a wildcard the best one of this machine.
+     * Returns the configured address, or else the bound one, or for a wildcard the machine's best address.
      *
-     * @param seeds the addresses of the seeds, as far as they are known
-     * @throws UncheckedIOException if the configured one cannot be resolved
+     * @param seeds the seed addresses resolved so far
+     * @throws UncheckedIOException if the configured address cannot be resolved
      * @throws IllegalArgumentException if other agents could not send to it
      */
     static AdvertisedAddress of(String configured, InetSocketAddress bound, List<Address> seeds, Links links) {
@@ -43,84 +42,87 @@ record AdvertisedAddress(Address address, boolean chosen, String why) {
         if (!bound.getAddress().isAnyLocalAddress()) {
             return new AdvertisedAddress(Addresses.of(bound), false, "agent.bind");
         }
-        boolean four = bound.getAddress() instanceof Inet4Address;
+        boolean ipv4Only = bound.getAddress() instanceof Inet4Address;
         for (Address seed : seeds) {
-            Optional<InetAddress> from = way(seed, links, four);
+            Optional<InetAddress> from = sourceAddress(seed, links, ipv4Only);
             if (from.isPresent()) {
-                return chosen(from.get(), bound, "from there it reaches the seed " + Addresses.text(seed));
+                return chosen(from.get(), bound, "the source address of the route to seed " + Addresses.text(seed));
             }
         }
         for (Links.Link link : links.links()) {
-            Optional<InetAddress> best = best(link.addresses().stream(), four);
+            Optional<InetAddress> best = best(link.addresses().stream(), ipv4Only);
             if (best.isPresent()) {
-                return chosen(best.get(), bound, "the address of " + link.name() + ", since no seed shows a way");
+                return chosen(best.get(), bound, "the address of " + link.name() + ", since there is no route to a seed");
             }
         }
-        return chosen(InetAddress.getLoopbackAddress(), bound, "this machine has no address that others could reach");
+        return chosen(InetAddress.getLoopbackAddress(), bound, "this machine has no routable address");
     }
 
-    private static AdvertisedAddress chosen(InetAddress address, InetSocketAddress bound, String why) {
-        return new AdvertisedAddress(Addresses.of(new InetSocketAddress(address, bound.getPort())), true, why);
+    private static AdvertisedAddress chosen(InetAddress address, InetSocketAddress bound, String reason) {
+        return new AdvertisedAddress(Addresses.of(new InetSocketAddress(address, bound.getPort())), true, reason);
     }
 
     private static Address configured(String configured, int boundPort) {
-        HostPort place = HostPort.parse(configured, boundPort);
+        HostPort hostPort = HostPort.parse(configured, boundPort);
         try {
-            InetSocketAddress socket = place.resolve();
+            InetSocketAddress socket = hostPort.resolve();
             if (socket.getAddress().isAnyLocalAddress() || Addresses.needsZone(socket.getAddress())) {
-                throw new IllegalArgumentException("agent.advertise: nobody can send to " + Addresses.text(socket)
-                        + "; name an address that is this machine's everywhere");
+                throw new IllegalArgumentException("agent.advertise: other agents cannot send to " + Addresses.text(socket)
++ "; set a routable address of this machine");
             }
             return Addresses.of(socket);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot tell where this agent is found: " + configured, e);
+            throw new UncheckedIOException("agent.advertise: cannot resolve " + configured, e);
         }
     }
 
-    /** Returns the address from which a seed is reached. None for a seed on loopback, which other machines do not reach. */
-    private static Optional<InetAddress> way(Address seed, Links links, boolean four) {
-        return best(links.ways().from(Addresses.socket(seed)).stream(), four);
+    /**
+     * Returns the source address of the route to a seed. Empty for a loopback seed, since other machines cannot reach
+     * loopback.
+     */
+    private static Optional<InetAddress> sourceAddress(Address seed, Links links, boolean ipv4Only) {
+        return best(links.ways().from(Addresses.socket(seed)).stream(), ipv4Only);
     }
 
-    /** Returns the first IPv4 address. Returns the first IPv6 address if there is no other and the agent receives IPv6. */
-    private static Optional<InetAddress> best(Stream<InetAddress> addresses, boolean four) {
+    /** Returns the first routable IPv4 address, or else the first IPv6 one unless {@code ipv4Only} is set. */
+    private static Optional<InetAddress> best(Stream<InetAddress> addresses, boolean ipv4Only) {
         return addresses
                 .filter(address -> !address.isLoopbackAddress()
                         && !address.isLinkLocalAddress()
                         && !address.isAnyLocalAddress()
-                        && (!four || address instanceof Inet4Address))
+                        && (!ipv4Only || address instanceof Inet4Address))
                 .min(Comparator.comparingInt(address -> address.getAddress().length));
     }
 
-    /** Logs the address that was picked. */
+    /** Logs the address if the agent picked it. */
     AdvertisedAddress tell() {
         if (chosen) {
             LOG.log(
                     Logger.Level.INFO,
-                    "tells others to find it at {0}: {1} (agent.advertise sets another)",
+                    "advertising {0}: {1} (set agent.advertise to override)",
                     Addresses.text(address),
-                    why);
+                    reason);
         }
         return this;
     }
 
-    /** Checks whether the seeds are reached from the advertised address, and reports a trouble if they are not. */
+    /** Raises a trouble if no route to a seed starts at the advertised address, and clears it otherwise. */
     void look(List<Address> seeds, Links links, Troubles troubles) {
         if (!chosen) {
             return;
         }
-        boolean four = Addresses.socket(address).getAddress() instanceof Inet4Address;
-        List<InetAddress> ways =
-                seeds.stream().flatMap(seed -> way(seed, links, four).stream()).toList();
-        InetAddress told = Addresses.socket(address).getAddress();
-        if (ways.isEmpty() || ways.contains(told)) {
-            troubles.end(Trouble.ADDRESS, "the seeds are reached from the address that others are told");
+        boolean ipv4Only = Addresses.socket(address).getAddress() instanceof Inet4Address;
+        List<InetAddress> sources =
+                seeds.stream().flatMap(seed -> sourceAddress(seed, links, ipv4Only).stream()).toList();
+        InetAddress advertised = Addresses.socket(address).getAddress();
+        if (sources.isEmpty() || sources.contains(advertised)) {
+            troubles.end(Trouble.ADDRESS, "this agent reaches its seeds from its advertised address again");
         } else {
             troubles.begin(
                     Trouble.ADDRESS,
-                    "others are told to find this agent at " + Addresses.text(address)
-                            + ", but it reaches its seeds from "
-                            + ways.getFirst().getHostAddress() + ": restart it, or set agent.advertise");
+                    "this agent advertises " + Addresses.text(address)
+                            + ", but reaches its seeds from "
+                            + sources.getFirst().getHostAddress() + ": restart it, or set agent.advertise");
         }
     }
 }

@@ -30,32 +30,32 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * Creates the agent of a node from its configuration and from what its store has restored.
+ * Builds and starts a node's agent from its configuration and restored state.
  *
- * @param extension makes the protocol that runs beside gossip
+ * @param extension creates the protocol that runs alongside gossip
  */
 record AgentStart(Config config, Store store, NettyHost host, Extension.Factory extension) {
     private static final Logger LOG = System.getLogger(AgentStart.class.getName());
 
-    /** Admits whatever an agent can have saved. */
-    private static final Limits ANY =
+    /** Limits that admit anything an agent can have saved. */
+    private static final Limits UNLIMITED =
             new Limits(Limits.KEY_BYTES_CEILING, Limits.VALUE_BYTES_CEILING, Limits.ENTRIES_CEILING, Long.MAX_VALUE);
 
-    /** Returns the agent as a member of the swarm. */
+    /** Returns the agent's own member record. */
     Member self(Address address, long incarnation) {
         Zone zone = new Zone(config.agent().zone());
         return new Member(store.owner().id(), address, incarnation, Status.ALIVE, Node.name(config), zone);
     }
 
-    /** Creates the agent and starts it, in place of an earlier one. On the loop. */
+    /** Creates and starts the agent, replacing any previous one. Runs on the event loop. */
     void begin(Member self, RestoredState restored, SeedList seeds) {
         Hasher hasher = new Hasher();
-        HeapShares room = HeapShares.of(config);
+        HeapShares heap = HeapShares.of(config);
         Limits limits = config.settings().limits();
         boolean signed = config.security().signatures() == Signatures.ED25519;
         Signer signer = signed ? signer() : content -> new byte[0];
         Verifier verifier =
-                signed ? new SealVerifier(hasher, room.seals(config.caches().verified())) : entry -> true;
+                signed ? new SealVerifier(hasher, heap.seals(config.caches().verified())) : entry -> true;
         RecentEntries entries =
                 new RecentEntries(hasher, limits, config.caches().decoded());
         Toolkit tools = new Toolkit(hasher, entries, Transitions.COMPUTED, verifier);
@@ -67,11 +67,11 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
         if (foreign > 0) {
             LOG.log(
                     Level.WARNING,
-                    "left out {0} entries: their keys belong to other agents than those that wrote them",
+                    "dropped {0} saved entries whose authors are not among the writers of their keys",
                     foreign);
         }
-        State state = state(restored, room.entries(), false).collect(restored.watermark());
-        State home = state(restored, room.home(), true);
+        State state = state(restored, heap.entries(), false).collect(restored.watermark());
+        State home = state(restored, heap.home(), true);
         host.start(identity, config, tools, state, home, seeds, restored.dead(), extension);
     }
 
@@ -80,13 +80,13 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
     }
 
     /**
-     * Returns the whole state that was saved, even if the limits have become lower since. The next save removes from the disk
-     * what is missing here. That is what other agents wrote under keys that were not theirs: earlier releases took it.
+     * Returns the entire saved state, even if the limits have been lowered since. Omits entries under an owned key
+     * whose author is not one of its writers, which earlier releases accepted. The next save removes those from disk.
      */
     static State state(RestoredState restored, Limits limits, boolean home) {
         List<Entry> entries = restored.entries().stream()
                 .filter(entry -> (entry.scope() == Scope.AGENT) == home && entry.isByOwnerOfKey())
                 .toList();
-        return State.empty(limits).join(State.empty(ANY).apply(entries));
+        return State.empty(limits).join(State.empty(UNLIMITED).apply(entries));
     }
 }

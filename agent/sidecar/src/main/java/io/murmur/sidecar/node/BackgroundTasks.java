@@ -11,18 +11,18 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Saves the agent and resolves the names of its seeds, so that the event loop never waits for it. Each has a virtual thread of
- * its own, because a name server may not answer for long, and the agent must be saved meanwhile.
+ * Saves the agent's state and resolves its seeds, off the event loop. Each job has its own virtual thread, so that a
+ * slow DNS server does not delay saves.
  */
 final class BackgroundTasks implements Observer {
     private static final Logger LOG = System.getLogger(BackgroundTasks.class.getName());
 
-    /** The time between two removals of values that no entry refers to. */
+    /** The interval between sweeps of unreferenced large values. */
     private static final long SWEEP_NANOS = 30_000_000_000L;
 
     private final Store store;
-    private final ScheduledExecutorService saving = thread("murmur-saving");
-    private final ScheduledExecutorService looking = thread("murmur-seeds");
+    private final ScheduledExecutorService saver = thread("murmur-saving");
+    private final ScheduledExecutorService resolver = thread("murmur-seeds");
 
     BackgroundTasks(Store store) {
         this.store = store;
@@ -35,10 +35,10 @@ final class BackgroundTasks implements Observer {
 
     void begin(Node node, Seeds seeds, AdvertisedAddress advertised, Config config) {
         if (!config.store().dataDir().isEmpty()) {
-            every(saving, config.store().interval().nanos(), store::save);
+            every(saver, config.store().interval().nanos(), store::save);
         }
-        every(saving, SWEEP_NANOS, node::sweep);
-        every(looking, config.membership().healInterval().nanos(), () -> {
+        every(saver, SWEEP_NANOS, node::sweep);
+        every(resolver, config.membership().healInterval().nanos(), () -> {
             if (seeds.configured()) {
                 SeedList now = seeds.resolve();
                 node.seeds(now);
@@ -52,35 +52,35 @@ final class BackgroundTasks implements Observer {
             try {
                 task.run();
             } catch (RuntimeException e) {
-                LOG.log(Logger.Level.ERROR, "a background task failed, and will be tried again", e);
+                LOG.log(Logger.Level.ERROR, "a background task failed and will be retried", e);
             }
         };
         var _ = thread.scheduleWithFixedDelay(guarded, nanos, nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Runs a task once that asks for the seeds, after the one that does so now. */
+    /** Runs a task once on the resolver thread, after any resolution in progress. */
     void soon(Runnable task) {
-        if (!looking.isShutdown()) {
-            looking.execute(task);
+        if (!resolver.isShutdown()) {
+            resolver.execute(task);
         }
     }
 
     @Override
     public void event(Event event) {
-        if (event instanceof Event.Refuted(long incarnation) && !saving.isShutdown()) {
-            saving.execute(() -> store.incarnation(incarnation));
+        if (event instanceof Event.Refuted(long incarnation) && !saver.isShutdown()) {
+            saver.execute(() -> store.incarnation(incarnation));
         }
     }
 
     /**
-     * Ends. Waits for the task that saves now, and does not interrupt it. A task that waits for a name server may go on: it does
-     * nothing to an agent that has stopped.
+     * Stops, waiting for a running save without interrupting it. A task blocked on DNS may continue, but has no effect
+     * on a stopped agent.
      */
     void end() {
-        looking.shutdown();
-        saving.shutdown();
+        resolver.shutdown();
+        saver.shutdown();
         try {
-            var _ = saving.awaitTermination(5, TimeUnit.SECONDS);
+            var _ = saver.awaitTermination(5, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -6,18 +6,18 @@ import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
 import java.util.Locale;
 
-/** Reports that the agent's clock and those of the other members differ too much, for as long as they do. */
+/** Raises {@link Trouble#CLOCK} while the agent's clock is skewed too far from those of the other members. */
 record ClockTrouble(Troubles troubles) implements Observer {
     @Override
     public void event(Event event) {
         if (event instanceof Event.ClockChanged(ClockChange change, long nanos)) {
             if (change == ClockChange.DIFFERS) {
-                String way = nanos > 0 ? "ahead of" : "behind";
+                String direction = nanos > 0 ? "ahead of" : "behind";
                 String seconds = String.format(Locale.ROOT, "%.1f s", Math.abs(nanos) / 1e9);
                 troubles.begin(
                         Trouble.CLOCK,
-                        "this machine's clock is " + seconds + " " + way
-                                + " those of the other members: have time servers keep them right");
+                        "this machine's clock is " + seconds + " " + direction
+                                + " those of the other members: synchronise the clocks with NTP");
             } else if (change == ClockChange.AGREES) {
                 troubles.end(Trouble.CLOCK, "this machine's clock agrees with those of the other members again");
             }

@@ -8,63 +8,62 @@ import io.murmur.protocol.state.State;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition for a write. It is checked on the agent's loop right before the write, against what this agent holds. No other
- * write of this agent comes between, but a write of another agent may be on its way.
+ * A precondition of a write, checked on the event loop against the local state immediately before the write. No other
+ * local write can intervene, but another agent's write may be in flight.
  */
 @FunctionalInterface
 public interface Condition {
-    /** Lets every write pass. */
+    /** Always holds. */
     Condition NONE = held -> true;
 
     /**
-     * Returns whether the write may be made.
+     * Returns whether the write may proceed.
      *
-     * @param held the entry that the agent holds under the key; null if there is none
+     * @param held the current entry under the key, or null if there is none
      */
     boolean holds(@Nullable Entry held);
 
     /**
-     * Checks the condition against what an agent holds now.
+     * Checks the condition against an agent's current state.
      *
-     * @param draft the number of the write among several, from 0 on, or {@link Unmet#ALONE}
-     * @throws Unmet if it does not hold
+     * @param draft the write's zero-based index in its batch, or {@link Unmet#ALONE}
+     * @throws Unmet if the condition does not hold
      */
     default void check(Agent agent, byte[] key, Scope scope, int draft) {
         if (!equals(NONE)) {
             State state = scope == Scope.AGENT ? agent.home() : agent.state();
             Entry entry = state.get(scope, key, new Hasher());
-            Entry shown = entry == null || entry.isTombstone() || agent.ends().hide(entry) ? null : entry;
-            if (!holds(shown)) {
-                throw new Unmet(shown, draft);
+            Entry visible = entry == null || entry.isTombstone() || agent.ends().hide(entry) ? null : entry;
+            if (!holds(visible)) {
+                throw new Unmet(visible, draft);
             }
         }
     }
 
-    /** Tells that the condition of a write did not hold, so that nothing changed. */
+    /** Thrown when a write's condition does not hold. Nothing was changed. */
     final class Unmet extends RuntimeException {
         private final transient @Nullable Entry held;
         private final int draft;
 
         static final int ALONE = -1;
 
-        /** @param draft the number of the write among several, from 0 on, or {@link #ALONE} */
         Unmet(@Nullable Entry held, int draft) {
             super("the condition of the write does not hold", null, false, false);
             this.held = held;
             this.draft = draft;
         }
 
-        /** Returns whether the write was to be made together with others. */
+        /** Returns whether the write was part of a batch. */
         public boolean isOneOfSeveral() {
             return draft != ALONE;
         }
 
-        /** Returns the number of the write among those that were to be made together, from 0 on. */
+        /** Returns the write's zero-based index in its batch. */
         public int draft() {
             return draft;
         }
 
-        /** Returns the entry that the agent holds instead. Null if there is none. */
+        /** Returns the entry that failed the condition, or null if the key has none. */
         public @Nullable Entry held() {
             return held;
         }

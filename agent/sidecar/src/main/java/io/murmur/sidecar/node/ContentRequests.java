@@ -7,34 +7,34 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Open requests for long values. Each is answered when its value comes. */
+/** Pending fetches of large values. */
 final class ContentRequests implements Observer {
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
-    private final Map<Hash, CompletableFuture<Boolean>> awaited = new ConcurrentHashMap<>();
+    private final Map<Hash, CompletableFuture<Boolean>> pending = new ConcurrentHashMap<>();
 
-    /** Returns whether the value has come. All requests for one value share the answer. */
+    /** Completes with whether the value arrived. Concurrent requests for one value share the future. */
     CompletableFuture<Boolean> await(Hash content) {
-        return awaited.computeIfAbsent(
+        return pending.computeIfAbsent(
                 content,
                 wanted -> new CompletableFuture<Boolean>()
-                        .completeOnTimeout(false, PATIENCE_SECONDS, TimeUnit.SECONDS)
-                        .whenComplete((here, failure) -> awaited.remove(wanted)));
+                        .completeOnTimeout(false, TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        .whenComplete((arrived, failure) -> pending.remove(wanted)));
     }
 
     @Override
     public void event(Event event) {
         switch (event) {
-            case Event.ContentFetched fetched -> tell(fetched.content(), true);
-            case Event.ContentMissing missing -> tell(missing.content(), false);
+            case Event.ContentFetched fetched -> complete(fetched.content(), true);
+            case Event.ContentMissing missing -> complete(missing.content(), false);
             default -> {}
         }
     }
 
-    private void tell(Hash content, boolean here) {
-        CompletableFuture<Boolean> waiting = awaited.remove(content);
+    private void complete(Hash content, boolean arrived) {
+        CompletableFuture<Boolean> waiting = pending.remove(content);
         if (waiting != null) {
-            waiting.complete(here);
+            waiting.complete(arrived);
         }
     }
 }

@@ -6,49 +6,52 @@ import io.netty.channel.EventLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Waits until enough agents are known to hold an entry, or until the time is over. Belongs to the loop. */
+/**
+ * Polls, with backoff, until enough agents are known to have an entry or the timeout passes. Confined to the event
+ * loop.
+ */
 final class CopyWaiter {
-    private static final long FIRST_NANOS = 5_000_000;
-    private static final long LAST_NANOS = 100_000_000;
+    private static final long PAUSE_NANOS_MIN = 5_000_000;
+    private static final long PAUSE_NANOS_MAX = 100_000_000;
 
     private final NettyHost host;
     private final EventLoop loop;
     private final Entry entry;
     private final int wanted;
-    private final long endNanos;
-    private final CompletableFuture<Integer> known = new CompletableFuture<>();
+    private final long deadlineNanos;
+    private final CompletableFuture<Integer> result = new CompletableFuture<>();
 
-    private CopyWaiter(NettyHost host, EventLoop loop, Entry entry, int wanted, long nanosMax) {
+    private CopyWaiter(NettyHost host, EventLoop loop, Entry entry, int wanted, long timeoutNanos) {
         this.host = host;
         this.loop = loop;
         this.entry = entry;
         this.wanted = wanted;
-        this.endNanos = System.nanoTime() + nanosMax;
+        this.deadlineNanos = System.nanoTime() + timeoutNanos;
     }
 
     /**
-     * Returns how many agents are known to hold the entry, this one included. Completes when there are {@code wanted}, or when
-     * the time is over.
+     * Completes with the number of agents known to have the entry, including this one, once it reaches {@code wanted}
+     * or the timeout passes.
      */
-    static CompletableFuture<Integer> await(NettyHost host, EventLoop loop, Entry entry, int wanted, long nanosMax) {
-        CopyWaiter copies = new CopyWaiter(host, loop, entry, wanted, nanosMax);
-        loop.execute(() -> copies.look(FIRST_NANOS));
-        return copies.known;
+    static CompletableFuture<Integer> await(NettyHost host, EventLoop loop, Entry entry, int wanted, long timeoutNanos) {
+        CopyWaiter waiter = new CopyWaiter(host, loop, entry, wanted, timeoutNanos);
+        loop.execute(() -> waiter.poll(PAUSE_NANOS_MIN));
+        return waiter.result;
     }
 
-    private void look(long pauseNanos) {
+    private void poll(long pauseNanos) {
         try {
             NettyHost.Command<Integer> count = (Agent agent, long now) -> agent.holders(now, entry, wanted);
             int holders = host.command(count);
-            long leftNanos = endNanos - System.nanoTime();
+            long leftNanos = deadlineNanos - System.nanoTime();
             if (holders >= wanted || leftNanos <= 0) {
-                known.complete(holders);
+                result.complete(holders);
                 return;
             }
-            long next = Math.min(pauseNanos * 2, LAST_NANOS);
-            var _ = loop.schedule(() -> look(next), Math.min(pauseNanos, leftNanos), TimeUnit.NANOSECONDS);
+            long next = Math.min(pauseNanos * 2, PAUSE_NANOS_MAX);
+            var _ = loop.schedule(() -> poll(next), Math.min(pauseNanos, leftNanos), TimeUnit.NANOSECONDS);
         } catch (RuntimeException e) {
-            known.completeExceptionally(e);
+            result.completeExceptionally(e);
         }
     }
 }

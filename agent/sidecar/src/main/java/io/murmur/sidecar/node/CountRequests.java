@@ -9,41 +9,41 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Open requests for the number of agents. Each is answered when the count comes. */
+/** Pending requests to count the swarm. */
 final class CountRequests implements Observer {
-    /** Gives up after this time, because an agent that leaves or stops never answers. */
-    private static final long PATIENCE_SECONDS = 30;
+    /** Needed because an agent that leaves or stops never responds. */
+    private static final long TIMEOUT_SECONDS = 30;
 
-    private final Map<Integer, CompletableFuture<Counted>> awaited = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<Counted>> pending = new ConcurrentHashMap<>();
 
-    /** Has an agent count the swarm. Returns whether it asks others. On its loop. */
-    boolean begin(Agent agent, long nowNanos, CompletableFuture<Counted> answer) {
+    /** Starts a count, and returns whether a request was sent. Runs on the event loop. */
+    boolean begin(Agent agent, long nowNanos, CompletableFuture<Counted> result) {
         if (!(agent.extension() instanceof Hierarchy hierarchy)) {
-            answer.complete(new Counted.Flat());
+            result.complete(new Counted.Flat());
             return false;
         }
         int number = hierarchy.count(nowNanos);
         if (number == 0) {
-            answer.complete(new Counted.Busy());
+            result.complete(new Counted.Busy());
             return false;
         }
-        awaited.put(number, answer);
-        var _ = answer.completeOnTimeout(new Counted.Unanswered(), PATIENCE_SECONDS, TimeUnit.SECONDS)
-                .thenRun(() -> awaited.remove(number));
+        pending.put(number, result);
+        var _ = result.completeOnTimeout(new Counted.Unanswered(), TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .thenRun(() -> pending.remove(number));
         return true;
     }
 
     @Override
     public void event(Event event) {
         switch (event) {
-            case TreeEvent.Counted counted -> tell(counted.number(), new Counted.Answered(counted.census()));
-            case TreeEvent.Uncounted uncounted -> tell(uncounted.number(), new Counted.Unanswered());
+            case TreeEvent.Counted counted -> complete(counted.number(), new Counted.Answered(counted.census()));
+            case TreeEvent.Uncounted uncounted -> complete(uncounted.number(), new Counted.Unanswered());
             default -> {}
         }
     }
 
-    private void tell(int number, Counted counted) {
-        CompletableFuture<Counted> waiting = awaited.get(number);
+    private void complete(int number, Counted counted) {
+        CompletableFuture<Counted> waiting = pending.get(number);
         if (waiting != null) {
             waiting.complete(counted);
         }

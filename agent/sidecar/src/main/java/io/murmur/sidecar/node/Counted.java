@@ -2,17 +2,17 @@ package io.murmur.sidecar.node;
 
 import io.murmur.hierarchical.group.Census;
 
-/** The result of counting the agents. */
+/** The result of counting the swarm's agents. */
 public sealed interface Counted {
-    /** A leader answered, perhaps only for a part of the swarm. */
+    /** A leader responded, possibly for only part of the swarm. */
     record Answered(Census census) implements Counted {}
 
-    /** No leader answered in time. */
+    /** No leader responded in time. */
     record Unanswered() implements Counted {}
 
-    /** Too many counts are open. */
+    /** Too many counts are pending. */
     record Busy() implements Counted {}
 
-    /** The swarm is flat, so the agent's own roster has the number. */
+    /** The swarm is flat, so the local roster has the number. */
     record Flat() implements Counted {}
 }

@@ -3,10 +3,10 @@ package io.murmur.sidecar.node;
 import io.murmur.protocol.wire.CreationContext;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a write its trace context. It is called on the agent's loop, right before the write is made. */
+/** Supplies a write's trace context. Called on the event loop immediately before the write. */
 @FunctionalInterface
 public interface Creation {
-    /** A write without a trace. */
+    /** For writes that are not traced. */
     Creation UNTRACED = nowNanos -> null;
 
     /** Returns the context, or null if the write is not traced. */

@@ -8,27 +8,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What an agent knows of questions and results. The agent's loop writes it, and any thread may read it or wait for news. */
+/**
+ * Publishes the agent's view of questions and results. The event loop writes it; any thread may read it or wait for
+ * updates.
+ */
 public final class DecisionBoard {
     private volatile DecisionView view = DecisionView.NONE;
 
-    // of the loop alone
-    private @Nullable Decisions shown;
+    // confined to the event loop
+    private @Nullable Decisions published;
     private long version;
 
-    /** Returns an agent's part in decisions; null if it has none. */
+    /** Returns an agent's decision protocol, or null if it runs none. */
     static @Nullable Decisions of(Agent agent) {
         return agent.extension() instanceof Decider decider ? decider.decisions() : null;
     }
 
-    /** Shows what has changed. On the loop. */
-    @SuppressWarnings("ReferenceEquality") // a restarted agent has another part, which counts anew
+    /** Publishes a new view if anything has changed. Runs on the event loop. */
+    @SuppressWarnings("ReferenceEquality") // a restarted agent has a new instance, whose version starts over
     void look(Agent agent) {
         Decisions decisions = of(agent);
-        if (decisions == null || (decisions == shown && decisions.version() == version)) {
+        if (decisions == null || (decisions == published && decisions.version() == version)) {
             return;
         }
-        shown = decisions;
+        published = decisions;
         version = decisions.version();
         show(decisions.view());
     }
@@ -43,31 +46,34 @@ public final class DecisionBoard {
     }
 
     /**
-     * Waits until there is something to be found. It searches outside of the monitor, because the agent's loop needs that to
-     * show news.
+     * Waits until {@code find} returns a result. Calls it outside the monitor, which the event loop needs for
+     * publishing.
      *
-     * @param find returns null as long as there is not
-     * @return what was found; null if there was nothing in time
+     * @param find returns null to keep waiting
+     * @return the result, or null on timeout
      */
-    public <T> @Nullable T await(Function<DecisionView, @Nullable T> find, long nanosMax) throws InterruptedException {
-        long endNanos = System.nanoTime() + nanosMax;
+    public <T> @Nullable T await(Function<DecisionView, @Nullable T> find, long timeoutNanos) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + timeoutNanos;
         DecisionView seen = view;
         T found = find.apply(seen);
-        while (found == null && endNanos - System.nanoTime() > 0) {
-            awaitOther(seen, endNanos);
+        while (found == null && deadlineNanos - System.nanoTime() > 0) {
+            awaitChange(seen, deadlineNanos);
             seen = view;
             found = find.apply(seen);
         }
         return found;
     }
 
-    /** Waits until another view is shown, or the time is over. News that came during a search end the wait at once. */
-    @SuppressWarnings("ReferenceEquality") // each change makes a new view, and to compare all questions would take long
-    private synchronized void awaitOther(DecisionView seen, long endNanos) throws InterruptedException {
-        long leftNanos = endNanos - System.nanoTime();
+    /**
+     * Waits for a view other than {@code seen}, until the deadline. Returns at once if one was published during the
+     * search.
+     */
+    @SuppressWarnings("ReferenceEquality") // every change creates a new view, and equals would compare all questions
+    private synchronized void awaitChange(DecisionView seen, long deadlineNanos) throws InterruptedException {
+        long leftNanos = deadlineNanos - System.nanoTime();
         while (view == seen && leftNanos > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
-            leftNanos = endNanos - System.nanoTime();
+            leftNanos = deadlineNanos - System.nanoTime();
         }
     }
 }

@@ -17,62 +17,62 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the configured promise to writers: when a write is on the agent's disk, and whether writes are refused while the disk
- * fails.
+ * Enforces the configured durability: whether a write is synced before it is acknowledged, and whether writes are
+ * rejected while the disk fails.
  */
 final class Durability {
-    /** Less than the time after which a writer gives up on the agent, so that it learns that the disk is the reason. */
-    private static final long PATIENCE_SECONDS = 4;
+    /** Shorter than a client's timeout, so that the client learns that the disk is the cause. */
+    private static final long TIMEOUT_SECONDS = 4;
 
-    private final Config.Store promised;
+    private final Config.Store settings;
     private final Store store;
     private final Troubles troubles;
 
-    Durability(Config.Store promised, Store store, Troubles troubles) {
-        this.promised = promised;
+    Durability(Config.Store settings, Store store, Troubles troubles) {
+        this.settings = settings;
         this.store = store;
         this.troubles = troubles;
     }
 
-    /** Returns why no write is accepted now, or null if writes are accepted. */
+    /** Returns the reason for rejecting writes, or null if they are accepted. */
     @Nullable
     Unsaved objection() {
         String reason = troubles.reason(Trouble.STORE);
-boolean fails = promised.whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
-        return fails ? new Unsaved("The write was not made. " + reason) : null;
+boolean fails = settings.whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
+        return fails ? new Unsaved("The write was rejected. " + reason) : null;
     }
 
-    /** Returns the outcome of a write, after the write is on the disk if that was promised. */
+    /** Completes with a write's outcome, after a sync if the configuration requires one. */
     <T> CompletableFuture<T> kept(T outcome) {
         boolean written = outcome instanceof Outcome.Written || outcome instanceof JointOutcome.Written;
-        if (promised.sync() != Sync.ALWAYS || !written) {
+        if (settings.sync() != Sync.ALWAYS || !written) {
             return CompletableFuture.completedFuture(outcome);
         }
         return saved().handle((saved, failure) -> {
             if (failure != null) {
                 throw new CompletionException(new Unsaved(
-                        "The agent holds the write, but it is not on its disk yet: " + StoreException.why(failure)));
+                        "The write was applied, but is not on disk yet: " + StoreException.why(failure)));
             }
             return outcome;
         });
     }
 
     /**
-     * Asks the agent for something that depends on the disk, and once more if the disk was only late.
+     * Runs an operation that depends on the disk, and retries it once after a sync if the disk was merely slow.
      *
-     * @param isLate whether an answer says that
+     * @param isLate whether a result means that the disk was too slow
      */
-    <T> CompletableFuture<T> retried(Supplier<CompletableFuture<T>> asking, Predicate<T> isLate) {
-        return asking.get().thenCompose(answer -> {
-            CompletableFuture<T> first = CompletableFuture.completedFuture(answer);
-            return isLate.test(answer)
+    <T> CompletableFuture<T> retried(Supplier<CompletableFuture<T>> operation, Predicate<T> isLate) {
+        return operation.get().thenCompose(result -> {
+            CompletableFuture<T> first = CompletableFuture.completedFuture(result);
+            return isLate.test(result)
                     ? saved().handle((saved, failure) -> failure == null)
-                            .thenCompose(isSaved -> isSaved ? asking.get() : first)
+                            .thenCompose(isSaved -> isSaved ? operation.get() : first)
                     : first;
         });
     }
 
     private CompletableFuture<Void> saved() {
-        return store.saved().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return store.saved().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 }

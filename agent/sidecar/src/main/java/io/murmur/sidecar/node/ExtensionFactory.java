@@ -15,7 +15,7 @@ import io.murmur.sidecar.security.VoteSignatures;
 import io.murmur.sidecar.store.Store;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the protocol that an agent runs beside gossip, as its configuration wants it: groups, decisions, both or nothing. */
+/** Creates the protocol that an agent runs alongside gossip: groups, decisions, both or neither, as configured. */
 final class ExtensionFactory {
     private final Store store;
     private final VoteSignatures signatures = new VoteSignatures();

@@ -2,5 +2,5 @@ package io.murmur.sidecar.node;
 
 import io.murmur.protocol.agent.EntryDraft;
 
-/** One of several entries that are to be written together, and the condition for all of them that it brings along. */
+/** One entry of an atomic batch, with a condition that must hold for the whole batch to be written. */
 public record GuardedDraft(EntryDraft draft, Condition condition) {}

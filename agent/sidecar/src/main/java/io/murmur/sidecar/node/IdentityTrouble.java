@@ -6,10 +6,10 @@ import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.transport.Addresses;
 
-/** Reports that another agent speaks with this agent's key. */
+/** Raises {@link Trouble#IDENTITY} while another agent uses this agent's key pair. */
 final class IdentityTrouble implements Observer {
     private static final String REMEDY =
-            "; a data folder or a disk image was copied: stop one of them, or start it once with --new-identity";
+            "; a data directory or disk image was copied: stop one of the two, or start it once with --new-identity";
 
     private final Troubles troubles;
     private Runnable onGone = () -> {};
@@ -18,21 +18,21 @@ final class IdentityTrouble implements Observer {
         this.troubles = troubles;
     }
 
-    /** Sets a task that runs on the loop when the other agent is gone. Call this before the agent starts. */
+    /** Sets the task to run on the event loop when the duplicate disappears. Call before the agent starts. */
     void onGone(Runnable task) {
         onGone = task;
     }
 
     @Override
     public void event(Event event) {
-        if (event instanceof Event.TwinNoticed(Address twin, boolean silent)) {
-            String both = "the agent at " + Addresses.text(twin) + " speaks with this agent's key";
-            String so = silent
-                    ? " and started first, so that this agent is silent and takes no writes"
-                    : " and started later, so that it is silent and this agent goes on";
-            troubles.begin(Trouble.IDENTITY, both + so + REMEDY);
+        if (event instanceof Event.TwinNoticed(Address duplicate, boolean silent)) {
+            String problem = "the agent at " + Addresses.text(duplicate) + " has the same identity as this one";
+            String effect = silent
+                    ? " and started first, so this agent is silent and rejects writes"
+                    : " and started later, so it is silent and this agent continues";
+            troubles.begin(Trouble.IDENTITY, problem + effect + REMEDY);
         } else if (event instanceof Event.TwinGone) {
-            troubles.end(Trouble.IDENTITY, "no other agent speaks with this agent's key now");
+            troubles.end(Trouble.IDENTITY, "the agent with the same identity is gone");
             onGone.run();
         }
     }

@@ -12,62 +12,62 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** The queries that this agent asks, and its answers to those of others. For any thread. */
+/** Collects the responses to this agent's queries, and sends its responses to those of others. Thread-safe. */
 public final class Inquiries implements Observer {
-    /** The most queries that an agent asks at a time. */
+    /** The maximum number of concurrent queries per agent. */
     public static final int OPEN_MAX = 64;
 
-    /** Comes before each answer, since an agent cannot send an empty one. */
-    private static final byte MARK = 0;
+    /** Prefixes every response, because the protocol cannot carry an empty one. */
+    private static final byte PREFIX = 0;
 
     private final Map<Long, Gathering> open = new ConcurrentHashMap<>();
 
     /**
-     * An answer to a query.
+     * One agent's response to a query.
      *
-     * @param from the id of the agent that gave it
-     * @param afterNanos since the query was asked
+     * @param from the responder's id
+     * @param afterNanos the time since the query was sent
      */
     public record Answer(long from, Bytes text, long afterNanos) {}
 
-    /** The answers to one query. */
+    /** Collects the responses to one query. */
     public final class Gathering implements AutoCloseable {
         private final Inquiry inquiry;
-        private final long beganNanos = System.nanoTime();
-        private final Map<Long, Answer> answers = new ConcurrentHashMap<>();
+        private final long startNanos = System.nanoTime();
+        private final Map<Long, Answer> responses = new ConcurrentHashMap<>();
         private final CountDownLatch missing;
 
-        private Gathering(Inquiry inquiry, int asked) {
+        private Gathering(Inquiry inquiry, int expected) {
             this.inquiry = inquiry;
-            this.missing = new CountDownLatch(asked);
+            this.missing = new CountDownLatch(expected);
         }
 
-        private void take(long from, Bytes answer) {
-            Bytes text = answer.part(1, answer.length() - 1);
-            if (answers.putIfAbsent(from, new Answer(from, text, System.nanoTime() - beganNanos)) == null) {
+        private void add(long from, Bytes response) {
+            Bytes text = response.part(1, response.length() - 1);
+            if (responses.putIfAbsent(from, new Answer(from, text, System.nanoTime() - startNanos)) == null) {
                 missing.countDown();
             }
         }
 
         /**
-         * Waits for the answers of all that were asked, at most until the query ends. Halfway it asks those again that have
-         * not answered, as far as this agent knows them.
+         * Waits until all targets have responded or the query times out. Halfway through, resends the query to the
+         * given members that have not responded.
          */
-        public List<Answer> await(Node node, List<Member> asked) throws InterruptedException {
+        public List<Answer> await(Node node, List<Member> targets) throws InterruptedException {
             long halfMillis = inquiry.withinMillis() / 2;
             if (!missing.await(halfMillis, TimeUnit.MILLISECONDS)) {
-                asked.stream()
-                        .filter(member -> !answers.containsKey(member.id())
+                targets.stream()
+                        .filter(member -> !responses.containsKey(member.id())
                                 && member.id() != node.self().id())
                         .forEach(member -> {
-                            var _ = node.ask((agent, now) -> { // an agent that has stopped reminds nobody
+                            var _ = node.ask((agent, now) -> { // may fail: a stopped agent need not retry
                                 agent.remind(now, inquiry, member);
                                 return true;
                             });
                         });
                 var _ = missing.await(inquiry.withinMillis() - halfMillis, TimeUnit.MILLISECONDS);
             }
-            return List.copyOf(answers.values());
+            return List.copyOf(responses.values());
         }
 
         @Override
@@ -77,39 +77,39 @@ public final class Inquiries implements Observer {
     }
 
     /**
-     * Begins to gather answers, before the query is asked.
+     * Starts collecting responses. Call before sending the query.
      *
-     * @param asked how many agents are to answer
-     * @throws IllegalStateException if the agent asks too many queries already
+     * @param expected the number of responses to expect
+     * @throws IllegalStateException if {@link #OPEN_MAX} queries are already open
      */
-    public Gathering gather(Inquiry inquiry, int asked) {
+    public Gathering gather(Inquiry inquiry, int expected) {
         if (open.size() >= OPEN_MAX) {
-            throw new IllegalStateException("this agent asks " + OPEN_MAX + " queries already");
+            throw new IllegalStateException("this agent already has " + OPEN_MAX + " open queries");
         }
-        Gathering gathering = new Gathering(inquiry, asked);
-        open.put(inquiry.number(), gathering);
-        return gathering;
+        Gathering collector = new Gathering(inquiry, expected);
+        open.put(inquiry.number(), collector);
+        return collector;
     }
 
-    /** Answers a query of this agent or another one. A long answer is cut. */
+    /** Responds to a local or remote query. A response that is too long is truncated. */
     public void answer(Node node, Inquiry inquiry, byte[] text) {
-        byte[] answer = new byte[1 + cut(text, Answers.BYTES_MAX - 1)];
-        answer[0] = MARK;
-        System.arraycopy(text, 0, answer, 1, answer.length - 1);
+        byte[] response = new byte[1 + truncatedLength(text, Answers.BYTES_MAX - 1)];
+        response[0] = PREFIX;
+        System.arraycopy(text, 0, response, 1, response.length - 1);
         Gathering own = open.get(inquiry.number());
         if (own != null) {
-            own.take(node.self().id(), Bytes.of(answer));
-        } else if (!inquiry.asker().equals(node.self().address())) { // else it is too late for an own query
+            own.add(node.self().id(), Bytes.of(response));
+        } else if (!inquiry.asker().equals(node.self().address())) { // otherwise a local query has timed out
             var _ = node.ask((agent, now) -> {
-                agent.answer(now, inquiry, Bytes.of(answer));
+                agent.answer(now, inquiry, Bytes.of(response));
                 return true;
             });
         }
     }
 
-    /** Returns where to cut bytes so that no character of UTF-8 is cut in two. */
-    private static int cut(byte[] text, int most) {
-        int end = Math.min(text.length, most);
+    /** Returns the longest prefix length, up to {@code lengthMax}, that does not split a UTF-8 character. */
+    private static int truncatedLength(byte[] text, int lengthMax) {
+        int end = Math.min(text.length, lengthMax);
         while (end > 0 && end < text.length && (text[end] & 0xC0) == 0x80) {
             end--;
         }
@@ -118,10 +118,10 @@ public final class Inquiries implements Observer {
 
     @Override
     public void event(Event event) {
-        if (event instanceof Answers.Arrived(Hash name, long from, Bytes answer)) {
-            for (Gathering gathering : open.values()) {
-                if (gathering.inquiry.answerOf(from).equals(name)) {
-                    gathering.take(from, answer);
+        if (event instanceof Answers.Arrived(Hash name, long from, Bytes response)) {
+            for (Gathering collector : open.values()) {
+                if (collector.inquiry.answerOf(from).equals(name)) {
+                    collector.add(from, response);
                 }
             }
         }

@@ -6,11 +6,11 @@ import io.murmur.hierarchical.election.HardState;
 /**
  * The leader of an agent's own group.
  *
- * @param group its id; 0 while the agent is in no group
+ * @param group the group's id, or 0 while the agent is in no group
  * @param leader the leader's id, or {@link HardState#NOBODY}
- * @param term of the group; terms of different groups cannot be compared
- * @param actsUntilNanos when this agent's lease as the leader ends unless it is renewed, on the node's clock; {@link
- *     Long#MIN_VALUE} if it does not act as the leader
+ * @param term the group's term; terms of different groups are not comparable
+ * @param actsUntilNanos when this agent's leader lease expires unless renewed, on the node's clock;
+ *     {@link Long#MIN_VALUE} if it is not the acting leader
  */
 public record Leadership(long group, long leader, long term, long actsUntilNanos) {
     static Leadership of(TreeView tree) {
@@ -21,7 +21,7 @@ public record Leadership(long group, long leader, long term, long actsUntilNanos
         return new Leadership(own.group(), own.leader(), own.term(), own.actsUntilNanos());
     }
 
-    /** Returns whether this agent may act as the leader at a moment. */
+    /** Returns whether this agent may act as leader at the given time. */
     public boolean acts(long nowNanos) {
         return nowNanos < actsUntilNanos;
     }

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Long values, which do not travel with their keys. An agent stores one before it writes the entry that refers to it, and
- * fetches one when it is read. If there is no room, values without an entry are removed.
+ * Writes and reads large values, which are not gossiped with their keys. A value is stored before the entry that refers
+ * to it is written, and fetched on first read. When space runs out, unreferenced values are swept.
  */
 final class LongValues {
     private final ContentStore contents;
@@ -30,9 +30,9 @@ final class LongValues {
     /**
      * Stores a value, then writes the entry that refers to it.
      *
-     * @param writing writes that entry
+     * @param writeEntry writes the entry, given the value's hash
      */
-    CompletableFuture<Outcome> write(byte[] value, Function<Hash, CompletableFuture<Outcome>> writing) {
+    CompletableFuture<Outcome> write(byte[] value, Function<Hash, CompletableFuture<Outcome>> writeEntry) {
         Hash content = new Hasher().value(value, 0, value.length);
         Bytes bytes = Bytes.copyOf(value, 0, value.length);
         contents.claim(content);
@@ -43,30 +43,30 @@ final class LongValues {
                 return CompletableFuture.completedFuture(new Outcome.Refused(Refusal.FULL));
             }
         }
-        return writing.apply(content).whenComplete((outcome, failure) -> contents.release(content));
+        return writeEntry.apply(content).whenComplete((outcome, failure) -> contents.release(content));
     }
 
     /**
-     * Returns a value, or null if no agent has it.
+     * Completes with a value, or with null if no agent has it.
      *
-     * @param content its hash
-     * @param length in bytes
-     * @param fetching starts to fetch the value from other agents; false if there is none to ask
+     * @param content the value's hash
+     * @param length the value's length in bytes
+     * @param startFetch starts a fetch from other agents; completes with false if there is none to fetch from
      */
-    CompletableFuture<@Nullable Bytes> read(Hash content, long length, Supplier<CompletableFuture<Boolean>> fetching) {
-        Bytes held = contents.get(content);
-        if (held != null) {
-            return CompletableFuture.completedFuture(held);
+    CompletableFuture<@Nullable Bytes> read(Hash content, long length, Supplier<CompletableFuture<Boolean>> startFetch) {
+        Bytes stored = contents.get(content);
+        if (stored != null) {
+            return CompletableFuture.completedFuture(stored);
         }
         if (!contents.hasRoom(length)) {
             sweep();
         }
         contents.claim(content);
         CompletableFuture<Boolean> delivered = requests.await(content);
-        return fetching.get()
-                .thenCompose(begun ->
-                        begun && contents.get(content) == null ? delivered : CompletableFuture.completedFuture(false))
-                .<@Nullable Bytes>thenApply(here -> contents.get(content))
+        return startFetch.get()
+                .thenCompose(started ->
+                        started && contents.get(content) == null ? delivered : CompletableFuture.completedFuture(false))
+                .<@Nullable Bytes>thenApply(arrived -> contents.get(content))
                 .whenComplete((bytes, failure) -> contents.release(content));
     }
 

@@ -10,42 +10,42 @@ import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
 
 /**
- * Reports that an agent is full or nearly full. A full agent refuses the writes of its application, and does not keep what
- * others write.
+ * Raises {@link Trouble#MEMORY} while an agent is full or nearly full. A full agent rejects local writes and drops
+ * remote ones.
  */
 public final class MemoryTrouble implements Observer {
-    private final HeapShares room;
+    private final HeapShares heap;
     private final Troubles troubles;
-    private volatile boolean refused;
+    private volatile boolean rejected;
 
-    public MemoryTrouble(HeapShares room, Troubles troubles) {
-        this.room = room;
+    public MemoryTrouble(HeapShares heap, Troubles troubles) {
+        this.heap = heap;
         this.troubles = troubles;
     }
 
     @Override
     public void event(Event event) {
-        refused |= (event instanceof Event.WriteRefused(Refusal reason) && reason == Refusal.FULL)
+        rejected |= (event instanceof Event.WriteRefused(Refusal reason) && reason == Refusal.FULL)
                 || (event instanceof Event.EntryIgnored ignored && ignored.reason() == Ignorance.FULL);
     }
 
-    /** Checks how full the agent is. Called once in a while. */
+    /** Raises the trouble above 15/16 of a limit or after a rejection, and clears it at 14/16. Called periodically. */
     public void look(View view) {
-        boolean full = refused;
-        refused = false;
+        boolean full = rejected;
+        rejected = false;
         if (full || isFilled(view, 15)) {
             troubles.begin(
                     Trouble.MEMORY,
-                    "the agent is full: it refuses writes, and may lack what others wrote; delete entries or raise its limits: "
-                            + room);
+                    "the agent is full: it rejects writes and may miss those of others; delete entries or raise its limits: "
+                            + heap);
         } else if (!isFilled(view, 14)) {
-            troubles.end(Trouble.MEMORY, "the agent has room again");
+            troubles.end(Trouble.MEMORY, "the agent is no longer full");
         }
     }
 
-    /** Returns whether the entries fill this many sixteenths of a limit. */
+    /** Returns whether the entries exceed the given fraction of any limit. */
     private boolean isFilled(View view, int sixteenths) {
-        return isFilled(view.state(), room.entries(), sixteenths) || isFilled(view.home(), room.home(), sixteenths);
+        return isFilled(view.state(), heap.entries(), sixteenths) || isFilled(view.home(), heap.home(), sixteenths);
     }
 
     private static boolean isFilled(State state, Limits limits, int sixteenths) {

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 
-/** The name of an agent. */
+/** Derives an agent's name. */
 final class Names {
     private Names() {}
 
-    /** Returns the configured name or else the machine's, cut to a number of UTF-8 bytes. */
+    /** Returns the configured name, or else the host name, truncated to {@code bytesMax} bytes of UTF-8. */
     static String of(String configured, int bytesMax) {
         String name = configured;
         if (name.isEmpty()) {

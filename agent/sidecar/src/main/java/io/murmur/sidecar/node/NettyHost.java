@@ -42,8 +42,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The kernel's {@link Host} on Netty: gives one agent a socket, timers and a clock, all on the thread of one event loop. It
- * opens every datagram before the agent sees it, and seals every datagram that the agent sends.
+ * The kernel's {@link Host} on Netty: one agent's socket, timers and clock, all on one event loop. It decrypts every
+ * incoming datagram and encrypts every outgoing one. Methods run on the event loop unless noted.
  */
 final class NettyHost implements Host, DatagramPort.Receiver {
     private static final System.Logger LOG = System.getLogger(NettyHost.class.getName());
@@ -65,10 +65,10 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final EventLoop loop;
     private final TreeViewCache treeCache = new TreeViewCache();
     private final DecisionBoard decisions = new DecisionBoard();
-    private final List<Runnable> onLeadership = new CopyOnWriteArrayList<>();
-    private final WaitingWork waiting = new WaitingWork(clock);
-    private boolean working;
-    private boolean timingQueue;
+    private final List<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
+    private final WaitingWork deferred = new WaitingWork(clock);
+    private boolean draining;
+    private boolean writeTimeoutScheduled;
     private @Nullable Agent agent;
     private volatile @Nullable View view;
 
@@ -85,8 +85,8 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         this.plain = new byte[Envelope.STAMP_BYTES + mtu - Envelope.OVERHEAD_BYTES];
         this.sealed = new byte[mtu];
         Config.Security security = config.security();
-        Envelope.Terms terms = new Envelope.Terms(security.envelopeMin(), mtu, security.sendersMax());
-        this.envelope = new Envelope(keyring, terms, new SecureRandom(), System::currentTimeMillis);
+        Envelope.Terms settings = new Envelope.Terms(security.envelopeMin(), mtu, security.sendersMax());
+        this.envelope = new Envelope(keyring, settings, new SecureRandom(), System::currentTimeMillis);
         this.peers = new Peers(config.caches().peers(), security.envelopeMin());
         this.timers = new LoopTimers(loop, clock, this::fire, this::settle);
         this.time = new Timekeeper(clock, timers::wake);
@@ -100,12 +100,11 @@ final class NettyHost implements Host, DatagramPort.Receiver {
                 this);
     }
 
-    /** Returns the address of the socket. */
     InetSocketAddress bound() {
         return port.bound();
     }
 
-    /** Creates an agent and starts it, in place of an earlier one. On the loop. */
+    /** Creates and starts an agent, replacing any previous one. */
     void start(
             Identity identity,
             Config config,
@@ -119,7 +118,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         Agent running = new Agent(identity, config.settings(), this, tools, roster, state, home, extension);
         agent = running;
         timers.clear();
-        waiting.clear();
+        deferred.clear();
         peers.seeds(seeds.addresses());
         running.start(time.now(running), seeds);
         running.await(time.now(running), dead);
@@ -127,13 +126,13 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         settle();
     }
 
-    /** Takes the settings and keys that may change while the agent runs. On the loop. */
+    /** Applies the reloadable settings and keys. */
     void take(Config config, Keyring keyring) {
         writes.waitNanosMax(config.api().writeWait().nanos());
         envelope.keyring(keyring);
     }
 
-    /** Gives the agent the addresses of its seeds. On the loop. */
+    /** Updates the agent's seed addresses. */
     void seeds(SeedList seeds) {
         peers.seeds(seeds.addresses());
         command((agent, now) -> {
@@ -142,23 +141,23 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         });
     }
 
-    /** Returns what the agent held after its last input. Null until it is started. For any thread. */
+    /** Returns the state after the agent's last input, or null before it starts. Thread-safe. */
     @Nullable
     View view() {
         return view;
     }
 
-    /** Returns what the agent knows of questions and results. For any thread. */
+    /** Returns the published questions and results. Thread-safe. */
     DecisionBoard decisions() {
         return decisions;
     }
 
-    /** A call of the agent. */
+    /** A call into the kernel. */
     interface Command<T> {
         T on(Agent agent, long nowNanos);
     }
 
-    /** Runs a command. On the loop. */
+    /** Runs a command, then publishes its effects. */
     <T> T command(Command<T> command) {
         Agent running = running();
         T result = command.on(running, time.now(running));
@@ -166,27 +165,27 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         return result;
     }
 
-    /** Hands the agent a write. The outcome comes when the agent has taken or refused it. On the loop. */
+    /** Submits a write. The future completes once the agent has applied or rejected it. */
     <T> void write(Command<T> write, CompletableFuture<T> outcome) {
         Agent running = running();
         writes.add(running, write, outcome, time.now(running));
         settle();
-        timeQueue();
+        scheduleWriteTimeout();
     }
 
-    /** Sets a timer for the writes that wait, in case the agent gets no input meanwhile. */
-    private void timeQueue() {
-        if (!timingQueue && !writes.isEmpty()) {
-            timingQueue = true;
+    /** Schedules the timeout of the queued writes, in case no input arrives before then. */
+    private void scheduleWriteTimeout() {
+        if (!writeTimeoutScheduled && !writes.isEmpty()) {
+            writeTimeoutScheduled = true;
             long delay = Math.max(0, writes.waitEndsNanos() - clock.getAsLong());
-            var _ = loop.schedule(this::endWaits, delay, TimeUnit.NANOSECONDS);
+            var _ = loop.schedule(this::onWriteTimeout, delay, TimeUnit.NANOSECONDS);
         }
     }
 
-    private void endWaits() {
-        timingQueue = false;
+    private void onWriteTimeout() {
+        writeTimeoutScheduled = false;
         settle();
-        timeQueue();
+        scheduleWriteTimeout();
     }
 
     private Agent running() {
@@ -201,21 +200,21 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         return new IllegalStateException("the agent is not running");
     }
 
-    /** Stops the agent without telling the others. On the loop. */
+    /** Stops the agent without notifying other members. */
     void stop() {
         agent = null;
-        waiting.clear();
+        deferred.clear();
         writes.abandon();
         timers.stop();
         time.end();
     }
 
-    /** Closes the socket. Not for the loop's thread. */
+    /** Closes the socket. Blocks, so it must not run on the event loop. */
     void closePort() {
         port.close();
     }
 
-    // --- inputs of the agent ----------------------------------------------------------------------------------------
+    // --- inputs ----------------------------------------------------------------------------------------------------
 
     @Override
     public void received(InetSocketAddress from, byte[] bytes, int offset, int length) {
@@ -223,44 +222,44 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         if (running == null) {
             return;
         }
-        Opening opening = envelope.open(bytes, offset, length);
-        observer.received(opening, length);
-        if (opening == Opening.OPENED) {
+        Opening result = envelope.open(bytes, offset, length);
+        observer.received(result, length);
+        if (result == Opening.OPENED) {
             Address sender = Addresses.of(from);
             peers.heard(sender, envelope.version());
             peers.at(sender).heardUnder(envelope.keyNumber());
             receive(running, sender, envelope.sentMillis(), envelope.plain(), envelope.length());
         } else if (peers.isStranger(Addresses.of(from))) {
-            observer.unopened(opening, from);
+            observer.unopened(result, from);
         }
     }
 
     private void receive(Agent running, Address sender, long sentMillis, byte[] plain, int length) {
         if (Glance.probes(plain, Envelope.STAMP_BYTES, length)) {
             guarded(() -> running.receive(time.now(running), sender, sentMillis, plain, Envelope.STAMP_BYTES, length));
-        } else if (waiting.isFull()) {
+        } else if (deferred.isFull()) {
             observer.overrun(length);
         } else {
             byte[] bytes = Arrays.copyOfRange(plain, Envelope.STAMP_BYTES, Envelope.STAMP_BYTES + length);
             long arrived = clock.getAsLong();
-            waiting.add(() -> guarded(() -> {
+            deferred.add(() -> guarded(() -> {
                 long now = time.now(running);
-                // as if it had just arrived, because the agent compares clocks by it
+                // exclude the queueing delay, because the agent measures clock skew from this timestamp
                 long sent = sentMillis > 0 ? sentMillis + (now - arrived) / NANOS_PER_MILLI : sentMillis;
                 running.receive(now, sender, sent, bytes, 0, length);
             }));
         }
     }
 
-    /** Does what waits, for a short while. The loop looks for probes before it goes on. */
-    private void work() {
-        working = false; // an error leaves this method, and must not keep it from being called again
-        working = waiting.turn();
-        if (working) {
-            // a task would run again before the loop has looked at the socket, a timer does not
+    /** Runs deferred work for one time slice, then yields so that the event loop can read probes. */
+    private void drainDeferred() {
+        draining = false; // if an Error escapes, the next read must still restart the work
+        draining = deferred.turn();
+        if (draining) {
+            // a plain task would run before the event loop polls the socket; a timer runs after it
             var _ = loop.schedule(
                     () -> {
-                        work();
+                        drainDeferred();
                         settle();
                     },
                     0,
@@ -268,7 +267,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         }
     }
 
-    /** Logs a failure of the kernel, so that one bad input does not end the agent's timers and socket. */
+    /** Logs an exception from the kernel, so that one bad input does not stop the agent's timers and socket. */
     private static void guarded(Runnable input) {
         try {
             input.run();
@@ -279,8 +278,8 @@ final class NettyHost implements Host, DatagramPort.Receiver {
 
     @Override
     public void drained() {
-        if (!working) {
-            work();
+        if (!draining) {
+            drainDeferred();
         }
         settle();
     }
@@ -291,62 +290,65 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             return;
         }
         Runnable timer = () -> guarded(() -> running.fire(time.now(running), token));
-        if (Timer.kind(token) == Timer.SUSPICION && !waiting.isEmpty()) {
-            waiting.add(timer); // the member may have answered already, in what has arrived
+        if (Timer.kind(token) == Timer.SUSPICION && !deferred.isEmpty()) {
+            deferred.add(timer); // the member's response may already be in the queue
         } else {
             timer.run();
         }
     }
 
     /**
-     * Ends a batch of inputs, in this order: makes the writes that waited, shows what changed, tells observers and writers, and
-     * sends the datagrams. An observer that hears of a change can so read it at once. A leader that hands over is no longer
-     * seen to act when its successor hears of it.
+     * Finishes a batch of inputs: applies queued writes, publishes the view, notifies observers and writers, and
+     * flushes the socket. In this order, an observer can read a change as soon as it is notified, and a leader that
+     * hands over stops appearing as leader before its successor hears of it.
      */
     private void settle() {
         Agent running = agent;
         if (running != null) {
             writes.drain(running, time.now(running));
-            show(running);
+            publishView(running);
             observer.shown();
             writes.takeMade().forEach(WriteQueue.Made::tell);
         }
         port.flush();
     }
 
-    private void show(Agent running) {
+    private void publishView(Agent running) {
         decisions.look(running);
-        View shown = view;
+        View previous = view;
         TreeView tree = treeCache.get(running, clock.getAsLong());
-        if (shown == null || !shown.shows(running, tree)) {
+        if (previous == null || !previous.shows(running, tree)) {
             View now = View.of(running, tree);
             view = now;
-            if (tree != null && shown != null && !Objects.equals(now.leadership(), shown.leadership())) {
-                onLeadership.forEach(Runnable::run);
+            if (tree != null && previous != null && !Objects.equals(now.leadership(), previous.leadership())) {
+                leadershipListeners.forEach(Runnable::run);
             }
         }
     }
 
-    /** Adds a listener for every new {@link Leadership}, even if only the lease is longer. It is called on the loop. For any thread. */
+    /**
+     * Adds a listener that runs on the event loop for every new {@link Leadership}, lease renewals included.
+     * Thread-safe.
+     */
     void listen(Runnable listener) {
-        onLeadership.add(listener);
+        leadershipListeners.add(listener);
     }
 
     void forget(Runnable listener) {
-        onLeadership.remove(listener);
+        leadershipListeners.remove(listener);
     }
 
-    /** Returns the agent's time. For any thread. */
+    /** Returns the agent's time. Thread-safe. */
     long nowNanos() {
         return clock.getAsLong();
     }
 
-    /** Turns a moment of the agent's time into that of the wall clock. For any thread. */
+    /** Converts the agent's time to wall-clock milliseconds. Thread-safe. */
     long wallMillis(long nanos) {
         return (nanos + clock.reckoning().wallAheadNanos()) / 1_000_000;
     }
 
-    // --- outputs of the agent ---------------------------------------------------------------------------------------
+    // --- outputs ---------------------------------------------------------------------------------------------------
 
     @Override
     public DatagramWriter lend(Address to) {
@@ -357,14 +359,14 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     @Override
     public void send(Address to, DatagramWriter datagram) {
         Peers.Peer peer = peers.at(to);
-        Peers.Speech speech = peers.speech(to, peer, envelope.oneIsSpoken());
-        // while the swarm changes its key, an agent with the old key alone must not be cut off
+        Peers.Speech versions = peers.speech(to, peer, envelope.oneIsSpoken());
+        // during key rotation, a peer that has only the old key must not be cut off
         int keys = peer.sealsUnder(envelope.firstKeyNumber()) ? 1 : envelope.keyCount();
         for (int key = 0; key < keys; key++) {
-            if (speech != Peers.Speech.TWO) {
+            if (versions != Peers.Speech.TWO) {
                 send(peer, 1, key, datagram);
             }
-            if (speech != Peers.Speech.ONE) {
+            if (versions != Peers.Speech.ONE) {
                 send(peer, 2, key, datagram);
             }
         }

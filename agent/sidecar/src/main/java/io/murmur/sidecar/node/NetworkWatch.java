@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** Remembers how the last exchanges with other agents went, and how many writes came in of late. */
+/** Records the round trips of recent exchanges with other agents, and the write rate of the last minute. */
 public final class NetworkWatch implements Observer {
     private static final int EXCHANGES_MAX = 2_048;
     private static final int SECONDS = 60;
@@ -18,61 +18,61 @@ public final class NetworkWatch implements Observer {
     private final long[] peers = new long[EXCHANGES_MAX];
     private final long[] nanos = new long[EXCHANGES_MAX];
     private final int[] writes = new int[SECONDS];
-    private final long beganNanos;
+    private final long startNanos;
     private long exchanges;
     private long second;
 
     NetworkWatch(LongSupplier clock) {
         this.clock = clock;
-        this.beganNanos = clock.getAsLong();
+        this.startNanos = clock.getAsLong();
     }
 
     /**
-     * An exchange that was answered.
+     * A completed exchange.
      *
-     * @param peer its id
-     * @param nanos from the question to the answer
+     * @param peer the peer's id
+     * @param nanos the round-trip time
      */
     public record Answered(long peer, long nanos) {}
 
     /**
-     * What was seen of late.
+     * Recent network statistics.
      *
-     * @param answered exchanges
-     * @param unanswered how many others there were
-     * @param writesPerSecond of all agents that this one heard of
+     * @param answered the completed exchanges
+     * @param unanswered the number of exchanges that timed out
+     * @param writesPerSecond local and remote writes together
      */
     public record Seen(List<Answered> answered, int unanswered, double writesPerSecond) {}
 
     @Override
     public void event(Event event) {
         switch (event) {
-            case Event.ExchangeEnded ended -> note(ended.peer(), ended.durationNanos());
+            case Event.ExchangeEnded ended -> recordExchange(ended.peer(), ended.durationNanos());
             case Event.ExchangesUnanswered missing -> {
                 for (int i = 0; i < missing.count(); i++) {
-                    note(0, UNANSWERED);
+                    recordExchange(0, UNANSWERED);
                 }
             }
-            case Event.EntryWritten written when written.entry().scope() != Scope.AGENT -> wrote();
-            case Event.EntryApplied applied when applied.delayNanos() < SECONDS * NANOS -> wrote();
+            case Event.EntryWritten written when written.entry().scope() != Scope.AGENT -> recordWrite();
+            case Event.EntryApplied applied when applied.delayNanos() < SECONDS * NANOS -> recordWrite();
             default -> {}
         }
     }
 
-    private synchronized void note(long peer, long duration) {
-        int at = (int) (exchanges++ % EXCHANGES_MAX);
-        peers[at] = peer;
-        nanos[at] = duration;
+    private synchronized void recordExchange(long peer, long duration) {
+        int slot = (int) (exchanges++ % EXCHANGES_MAX);
+        peers[slot] = peer;
+        nanos[slot] = duration;
     }
 
-    private synchronized void wrote() {
-        turn();
+    private synchronized void recordWrite() {
+        advance();
         writes[(int) (second % SECONDS)]++;
     }
 
-    /** Clears the seconds that have begun since the last look. */
-    private void turn() {
-        long now = (clock.getAsLong() - beganNanos) / NANOS;
+    /** Advances the ring of per-second counters to now, zeroing the buckets it passes. */
+    private void advance() {
+        long now = (clock.getAsLong() - startNanos) / NANOS;
         if (now - second >= SECONDS) {
             Arrays.fill(writes, 0);
             second = now;
@@ -82,9 +82,9 @@ public final class NetworkWatch implements Observer {
         }
     }
 
-    /** Returns what was seen of late. For any thread. */
+    /** Returns the current statistics. Thread-safe. */
     public synchronized Seen seen() {
-        turn();
+        advance();
         List<Answered> answered = new ArrayList<>();
         int unanswered = 0;
         for (int i = 0; i < Math.min(exchanges, EXCHANGES_MAX); i++) {
@@ -94,7 +94,7 @@ public final class NetworkWatch implements Observer {
                 answered.add(new Answered(peers[i], nanos[i]));
             }
         }
-        double elapsed = Math.clamp((clock.getAsLong() - beganNanos) / (double) NANOS, 1, SECONDS);
+        double elapsed = Math.clamp((clock.getAsLong() - startNanos) / (double) NANOS, 1, SECONDS);
         return new Seen(answered, unanswered, Arrays.stream(writes).sum() / elapsed);
     }
 }

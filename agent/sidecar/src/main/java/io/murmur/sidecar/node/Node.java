@@ -35,10 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A running agent, as the rest of the process sees it. Any thread may call it. Commands run on the agent's event loop, and
- * their outcome comes back as a future.
- */
+/** The thread-safe facade of a running agent. Commands run on the agent's event loop and return futures. */
 public final class Node implements AutoCloseable {
     private volatile Config config;
     private final EventLoop loop;
@@ -53,7 +50,7 @@ public final class Node implements AutoCloseable {
     private final PatternWatch patterns;
     private final Troubles troubles;
     private final Durability durability;
-    private final CompletableFuture<Void> gone;
+    private final CompletableFuture<Void> left;
     private volatile Member self;
     private volatile boolean stopped;
 
@@ -70,7 +67,7 @@ public final class Node implements AutoCloseable {
             NetworkWatch network,
             PatternWatch patterns,
             Troubles troubles,
-            CompletableFuture<Void> gone) {
+            CompletableFuture<Void> left) {
         this.config = config;
         this.loop = loop;
         this.store = store;
@@ -85,23 +82,23 @@ public final class Node implements AutoCloseable {
         this.patterns = patterns;
         this.troubles = troubles;
         this.durability = new Durability(config.store(), store, troubles);
-        this.gone = gone;
+        this.left = left;
     }
 
     /**
-     * Starts an agent. When this returns, its socket is bound and it looks for its swarm.
+     * Starts an agent. On return, its socket is bound and it is contacting its seeds.
      *
      * @param loop runs the agent; several agents may share one
-     * @param store is closed with the node
-     * @param troubles takes the agent's reports of what is wrong with it
+     * @param store closed with the node
+     * @param troubles receives the agent's health problems
      */
     public static Node start(
             Config config, Keyring keyring, Store store, EventLoop loop, List<Observer> observers, Troubles troubles)
             throws InterruptedException {
-        CompletableFuture<Void> gone = new CompletableFuture<>();
+        CompletableFuture<Void> left = new CompletableFuture<>();
         BackgroundTasks tasks = new BackgroundTasks(store);
         List<Observer> all = new ArrayList<>(observers);
-        all.add(new Farewell(gone));
+        all.add(new LeftObserver(left));
         all.add(tasks);
         OpenRequests requests = OpenRequests.none();
         all.addAll(requests.observers());
@@ -125,7 +122,7 @@ public final class Node implements AutoCloseable {
             Member self = start.self(address.address(), Member.following(restored.incarnation()));
             store.incarnation(self.incarnation());
             Node node = new Node(
-                    config, loop, store, host, start, seeds, self, tasks, requests, network, patterns, troubles, gone);
+                    config, loop, store, host, start, seeds, self, tasks, requests, network, patterns, troubles, left);
             identity.onGone(() -> tasks.soon(node::resume));
             loop.submit(() -> start.begin(self, restored, first)).sync();
             patterns.begin(() -> node.view().roster().live());
@@ -144,8 +141,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Starts the agent anew after another agent with its key is gone. It was silent because of that one. Not for the loop's
-     * thread.
+     * Restarts an agent that went silent for a duplicate identity, now that the duplicate is gone. Blocks, so it must
+     * not run on the event loop.
      */
     private void resume() {
         View last = view();
@@ -166,24 +163,23 @@ public final class Node implements AutoCloseable {
                 new CompletableFuture<>());
     }
 
-    // --- its state -------------------------------------------------------------------------------------------------
+    // --- state -----------------------------------------------------------------------------------------------------
 
-    /** Returns the agent as a member, with the incarnation that it started with. */
+    /** Returns the agent's member record, with the incarnation it started with. */
     public Member self() {
         return self;
     }
 
-    /** Returns the agent as keys name it that only some agents may write. */
+    /** Returns the identity under which owned keys list this agent as a writer. */
     public Writer writer() {
         return store.owner().writer();
     }
 
-    /** Returns the agent's public key. */
     public Bytes publicKey() {
         return store.owner().publicKey();
     }
 
-    /** Returns false until the agent first joins. Until then it cannot say that something does not exist. */
+    /** Returns whether the agent has ever joined its swarm. Until then, a missing key proves nothing. */
     public boolean hasJoined() {
         return seeds.joined();
     }
@@ -192,86 +188,82 @@ public final class Node implements AutoCloseable {
         return config;
     }
 
-    /** Returns what the agent sees of its network. */
     public NetworkWatch network() {
         return network;
     }
 
-    /** Returns what the agent sees the swarm do as a whole. */
     public PatternWatch patterns() {
         return patterns;
     }
 
     /**
-     * Takes the settings and keys that may change while the agent runs. Completes when they are in force.
+     * Applies the reloadable settings and keys. Completes when they are in effect.
      *
-     * @param next the configuration, in which only such settings differ from {@link #config()}
+     * @param next a configuration that differs from {@link #config()} only in reloadable settings
      */
     public CompletableFuture<Void> take(Config next, Keyring keyring) {
         config = next;
-        seeds.places(next.agent().join());
+        seeds.configure(next.agent().join());
         tasks.soon(() -> seeds(seeds.resolve()));
-        CompletableFuture<Void> taken = new CompletableFuture<>();
+        CompletableFuture<Void> applied = new CompletableFuture<>();
         onLoop(
                 () -> {
                     host.take(next, keyring);
-                    taken.complete(null);
+                    applied.complete(null);
                 },
-                taken);
-        return taken;
+                applied);
+        return applied;
     }
 
-    /** Returns what is wrong with the agent now. */
     public Troubles troubles() {
         return troubles;
     }
 
-    /** Returns what the agent holds now. */
+    /** Returns an immutable snapshot of the agent's current state. */
     public View view() {
         View view = host.view();
         if (view == null) {
-            throw new IllegalStateException("a node that has started has a view");
+            throw new IllegalStateException("a started node always has a view");
         }
         return view;
     }
 
-    /** Returns the agent's time in nanoseconds. It never goes back, and goes on while the machine sleeps. */
+    /** Returns the agent's time in nanoseconds. It is monotonic and includes time spent suspended. */
     public long nowNanos() {
         return host.nowNanos();
     }
 
-    /** Turns a moment of the agent's time into milliseconds since the Unix epoch. */
+    /** Converts the agent's time to milliseconds since the Unix epoch. */
     public long wallMillis(long nanos) {
         return host.wallMillis(nanos);
     }
 
     /**
-     * Adds a listener that is called when the leader of the agent's group changes, or its lease is renewed. It is called on the
-     * agent's loop and must not block. It must notice by itself when a lease runs out, because the loop may hang.
+     * Adds a listener that is called when the group's leader changes or renews its lease. It runs on the event loop and
+     * must not block. It must detect lease expiry itself, because the event loop may stall.
      */
-    public void listen(Runnable onLeadership) {
-        host.listen(onLeadership);
+    public void listen(Runnable listener) {
+        host.listen(listener);
     }
 
-    /** Removes a listener. */
-    public void forget(Runnable onLeadership) {
-        host.forget(onLeadership);
+    public void forget(Runnable listener) {
+        host.forget(listener);
     }
 
-    // --- commands -------------------------------------------------------------------------------------------------
+    // --- commands --------------------------------------------------------------------------------------------------
 
-    /** Writes a value. The future completes when the agent's own reads show it. */
+    /** Writes a value. Completes once the write is visible to local reads. */
     public CompletableFuture<Outcome> put(byte[] key, byte[] value, Scope scope) {
         return put(key, value, scope, Condition.NONE, Creation.UNTRACED);
     }
 
-    /** Writes a value if a condition holds, and fails with {@link Condition.Unmet} if not. */
+    /** Writes a value if a condition holds, and fails with {@link Condition.Unmet} otherwise. */
     public CompletableFuture<Outcome> put(
             byte[] key, byte[] value, Scope scope, Condition condition, Creation creation) {
         return write(key, scope, condition, (agent, now) -> agent.put(now, key, value, scope, creation.at(now)));
     }
 
-    /** Writes an entry that may end by itself. */
+    /** Writes an entry, which may be an expiring one. */
     public CompletableFuture<Outcome> write(EntryDraft draft, Condition condition, Creation creation) {
         return write(
                 draft.key().toArray(),
@@ -280,7 +272,7 @@ public final class Node implements AutoCloseable {
                 (agent, now) -> agent.write(now, draft, creation.at(now)));
     }
 
-    /** Writes several entries together, or none of them if a condition does not hold. No two may have one key and scope. */
+    /** Writes a batch atomically, or nothing if any condition fails. No two entries may share a key and scope. */
     public CompletableFuture<JointOutcome> write(List<GuardedDraft> guarded, Creation creation) {
         List<EntryDraft> drafts = guarded.stream().map(GuardedDraft::draft).toList();
         return write((agent, now) -> {
@@ -292,7 +284,7 @@ public final class Node implements AutoCloseable {
         });
     }
 
-    /** Writes a value that is too long to travel with its key. */
+    /** Writes a large value, which is gossiped by reference. */
     public CompletableFuture<Outcome> refer(
             byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation) {
         return values.write(value, content -> {
@@ -301,7 +293,7 @@ public final class Node implements AutoCloseable {
         });
     }
 
-    /** Returns the value of a reference, from another agent if need be. Null if no agent has it. */
+    /** Completes with a reference's value, fetched from another agent if necessary, or with null if no agent has it. */
     public CompletableFuture<@Nullable Bytes> content(Entry reference) {
         return values.read(
                 reference.reference(),
@@ -309,7 +301,7 @@ public final class Node implements AutoCloseable {
                 () -> ask((agent, now) -> agent.fetch(now, reference)));
     }
 
-    /** Asks a member how keys name it that only some agents may write. Null if it does not answer. */
+    /** Fetches a member's public key and completes with its writer identity, or with null if it does not respond. */
     public CompletableFuture<@Nullable Writer> writer(long member) {
         return values.read(
                         PublicKeyContent.of(member),
@@ -318,7 +310,7 @@ public final class Node implements AutoCloseable {
                 .<@Nullable Writer>thenApply(key -> key == null ? null : OwnerKey.writerOf(key));
     }
 
-    /** Removes the long values that no entry refers to. */
+    /** Removes the large values that no entry refers to. */
     void sweep() {
         values.sweep();
     }
@@ -329,85 +321,87 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Counts the agents that are known to hold an entry of this agent, itself included. Completes when there are as many as
-     * wanted, or when the time is over.
+     * Completes with the number of agents known to have one of this agent's entries, including itself, once it reaches
+     * {@code wanted} or the timeout passes.
      */
-    public CompletableFuture<Integer> copies(Entry entry, int wanted, long nanosMax) {
-        return CopyWaiter.await(host, loop, entry, wanted, nanosMax);
+    public CompletableFuture<Integer> copies(Entry entry, int wanted, long timeoutNanos) {
+        return CopyWaiter.await(host, loop, entry, wanted, timeoutNanos);
     }
 
-    /** Estimates how far the group agrees on the entry at a place of the trie. Null if nothing is known. */
-    public CompletableFuture<Convergence.@Nullable Estimate> convergence(Hash place) {
-        return ask((agent, now) -> agent.convergence(place));
+    /**
+     * Estimates how far the group has converged on the entry with a key hash. Completes with null if there is no data.
+     */
+    public CompletableFuture<Convergence.@Nullable Estimate> convergence(Hash keyHash) {
+        return ask((agent, now) -> agent.convergence(keyHash));
     }
 
-    /** Returns the queries of this agent, and its answers to others. */
     public Inquiries inquiries() {
         return requests.inquiries();
     }
 
-    /** Counts the agents of the swarm, and those that hold the same state. */
+    /** Counts the swarm's agents, and those that have the same state. */
     public CompletableFuture<Counted> count() {
-        CompletableFuture<Counted> answer = new CompletableFuture<>();
-        onLoop(() -> host.command((agent, now) -> requests.counts().begin(agent, now, answer)), answer);
-        return answer;
+        CompletableFuture<Counted> result = new CompletableFuture<>();
+        onLoop(() -> host.command((agent, now) -> requests.counts().begin(agent, now, result)), result);
+        return result;
     }
 
-    /** Tells the agent where its seeds are. */
+    /** Updates the agent's seed addresses. */
     void seeds(SeedList seeds) {
-        // nobody waits for the answer: an agent that has stopped needs no seeds
+        // failure is ignored: a stopped agent needs no seeds
         onLoop(() -> host.seeds(seeds), new CompletableFuture<>());
     }
 
-    /** Takes a dead member out of service. Returns whether it is out of service now. */
+    /** Takes a dead member out of service. Completes with whether it is now out of service. */
     public CompletableFuture<Boolean> dismiss(long member) {
         return ask((agent, now) -> agent.dismiss(now, member));
     }
 
-    /** What the agent knows of questions and results; nothing if its swarm decides nothing. */
+    /** Returns the published questions and results, which stay empty in a swarm without voting. */
     public DecisionBoard decisions() {
         return host.decisions();
     }
 
-    /** Something for an agent's part in decisions to do. */
+    /** A call into the agent's decision protocol. */
     @FunctionalInterface
     public interface Deciding<T> {
         T by(Decisions decisions, long nowNanos);
     }
 
-    /** Has the agent do something about decisions. Fails if its swarm decides nothing, and while it must be silent. */
-    public <T> CompletableFuture<T> decide(Deciding<T> deciding) {
+    /** Runs a command on the decision protocol. Fails in a swarm without voting, and while the agent is silent. */
+    public <T> CompletableFuture<T> decide(Deciding<T> command) {
         return ask((agent, now) -> {
             Decisions decisions = DecisionBoard.of(agent);
-            if (decisions == null || agent.lifecycle() == Lifecycle.SILENT) {
+// a silent agent shares its key pair with a duplicate, which may vote differently
+if (decisions == null || agent.lifecycle() == Lifecycle.SILENT) {
                 throw NettyHost
-                        .notRunning(); // a silent agent shares its key with another one, which may answer otherwise
+                        .notRunning();
             }
-            return deciding.by(decisions, now);
+            return command.by(decisions, now);
         });
     }
 
-    /** Answers a question in the agent's name. The agent waits only a moment for its disk, so it is asked again after that. */
+    /** Casts this agent's ballot. The event loop waits only briefly for the disk, so a slow save is retried once. */
     public CompletableFuture<VoteOutcome> vote(Hash question, int choice) {
         return durability.retried(
                 () -> decide((decisions, now) -> decisions.vote(now, question, choice)),
                 outcome -> outcome == VoteOutcome.NOT_SAVED);
     }
 
-    /** Leaves the swarm. Completes when the agent has told the others. */
+    /** Leaves the swarm. Completes when the other members have been notified. */
     public CompletableFuture<Void> leave() {
         CompletableFuture<Boolean> leaving = ask((agent, now) -> {
             agent.leave(now);
             return true;
         });
-        return leaving.thenCompose(told -> gone);
+        return leaving.thenCompose(requested -> left);
     }
 
-    /** Runs a command on the agent's loop. */
+    /** Runs a command on the event loop. */
     <T extends @Nullable Object> CompletableFuture<T> ask(NettyHost.Command<T> command) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        onLoop(() -> answer.complete(host.command(command)), answer);
-        return answer;
+        CompletableFuture<T> result = new CompletableFuture<>();
+        onLoop(() -> result.complete(host.command(command)), result);
+        return result;
     }
 
     private CompletableFuture<Outcome> write(
@@ -419,41 +413,40 @@ public final class Node implements AutoCloseable {
     }
 
     private <T> CompletableFuture<T> write(NettyHost.Command<T> conditional) {
-        Unsaved objection = durability.objection();
-        if (objection != null) {
-            return CompletableFuture.failedFuture(objection);
+        Unsaved rejection = durability.objection();
+        if (rejection != null) {
+            return CompletableFuture.failedFuture(rejection);
         }
         CompletableFuture<T> outcome = new CompletableFuture<>();
         onLoop(() -> host.write(conditional, outcome), outcome);
         return outcome.thenCompose(durability::kept);
     }
 
-    private void onLoop(Runnable task, CompletableFuture<?> answer) {
+    private void onLoop(Runnable task, CompletableFuture<?> result) {
         try {
             loop.execute(() -> {
                 try {
                     task.run();
                 } catch (RuntimeException e) {
-                    answer.completeExceptionally(e);
+                    result.completeExceptionally(e);
                 }
             });
         } catch (RejectedExecutionException e) {
-            answer.completeExceptionally(e);
+            result.completeExceptionally(e);
         }
     }
 
-    /** Returns whether the agent has not been stopped. */
     public boolean running() {
         return !stopped;
     }
 
-    /** Stops at once, as a crash would. The others are not told, and what has not been saved is lost. */
+    /** Stops as a crash would: other members are not notified, and unsaved data is lost. */
     public void kill() {
         stop();
         store.abandon();
     }
 
-    /** Stops at once, and saves what the agent holds. Call {@link #leave} before to tell the others. */
+    /** Saves the agent's state and stops. Call {@link #leave} first to notify the other members. */
     @Override
     public void close() {
         if (stopped) {
@@ -473,17 +466,17 @@ public final class Node implements AutoCloseable {
         host.closePort();
     }
 
-    /** Completes a future when the agent has left. */
-    private record Farewell(CompletableFuture<Void> gone) implements Observer {
+    /** Completes a future when the agent has left the swarm. */
+    private record LeftObserver(CompletableFuture<Void> left) implements Observer {
         @Override
         public void event(Event event) {
             if (event instanceof Event.LifecycleChanged(Lifecycle lifecycle) && lifecycle == Lifecycle.LEFT) {
-                gone.complete(null);
+                left.complete(null);
             }
         }
     }
 
-    /** Returns the name, id and address, for people. */
+    /** Returns the agent's name, id and address in human-readable form. */
     @Override
     public String toString() {
         return self.name() + " " + HexFormat.of().toHexDigits(self.id()) + " at " + Addresses.text(self.address());

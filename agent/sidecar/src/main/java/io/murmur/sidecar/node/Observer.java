@@ -5,32 +5,33 @@ import io.murmur.sidecar.security.Opening;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/**
- * Is told of everything that happens to an agent, on its loop's thread. An observer must be quick, and must not call the agent.
- */
+/** Receives an agent's events on its event loop. An observer must return quickly and must not call the agent. */
 public interface Observer {
-    /** Tells an event of the kernel. */
+    /** Called for every event of the kernel. */
     default void event(Event event) {}
 
-    /** Tells that any thread can now read the results of the events so far in the node's {@link View}. */
+    /** Called once the effects of all events so far are visible to every thread in the node's {@link View}. */
     default void shown() {}
 
-    /** Tells that a datagram arrived; {@code bytes} is its UDP payload. */
-    default void received(Opening opening, int bytes) {}
+    /** Called for every datagram that arrives; {@code bytes} is the size of its UDP payload. */
+    default void received(Opening result, int bytes) {}
 
-    /** Tells that a datagram could not be opened. Its sender's address may be forged. */
-    default void unopened(Opening opening, InetSocketAddress from) {}
+    /** Called when a datagram cannot be decrypted. The source address may be spoofed. */
+    default void unopened(Opening result, InetSocketAddress from) {}
 
-    /** Tells that a datagram was sent; {@code bytes} is its UDP payload. */
+    /** Called for every datagram sent; {@code bytes} is the size of its UDP payload. */
     default void sent(int bytes) {}
 
-    /** Tells that a datagram was dropped, because too many waited. */
+    /** Called when an outgoing datagram is dropped because the send queue is full. */
     default void unsent(int bytes) {}
 
-    /** Tells that a datagram that arrived was dropped, because too many waited; {@code bytes} is its length without envelope. */
+    /**
+     * Called when an incoming datagram is dropped because the receive queue is full; {@code bytes} is its length
+     * without the envelope.
+     */
     default void overrun(int bytes) {}
 
-    /** Returns one observer that passes everything to all of these. */
+    /** Returns an observer that forwards to all of the given ones. */
     static Observer of(List<Observer> observers) {
         List<Observer> all = List.copyOf(observers);
         return new Observer() {
@@ -45,13 +46,13 @@ public interface Observer {
             }
 
             @Override
-            public void received(Opening opening, int bytes) {
-                all.forEach(observer -> observer.received(opening, bytes));
+            public void received(Opening result, int bytes) {
+                all.forEach(observer -> observer.received(result, bytes));
             }
 
             @Override
-            public void unopened(Opening opening, InetSocketAddress from) {
-                all.forEach(observer -> observer.unopened(opening, from));
+            public void unopened(Opening result, InetSocketAddress from) {
+                all.forEach(observer -> observer.unopened(result, from));
             }
 
             @Override

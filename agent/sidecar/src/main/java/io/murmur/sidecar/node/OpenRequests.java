@@ -2,13 +2,13 @@ package io.murmur.sidecar.node;
 
 import java.util.List;
 
-/** What the agent has asked others, each with those who wait for the answer. */
+/** The agent's pending requests to other agents. */
 record OpenRequests(ContentRequests contents, CountRequests counts, Inquiries inquiries) {
     static OpenRequests none() {
         return new OpenRequests(new ContentRequests(), new CountRequests(), new Inquiries());
     }
 
-    /** Returns what must observe the agent, so that answers are noticed. */
+    /** Returns the observers that complete these requests. */
     List<Observer> observers() {
         return List.of(contents, counts, inquiries);
     }

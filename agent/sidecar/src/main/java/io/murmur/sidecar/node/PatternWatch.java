@@ -14,7 +14,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** Keeps what the agent sees the swarm do as a whole, and logs when it begins and ends. */
+/** Tracks the swarm-wide patterns that this agent detects, and logs when each starts and ends. */
 public final class PatternWatch implements Observer {
     private static final Logger LOG = System.getLogger(PatternWatch.class.getName());
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -23,7 +23,7 @@ public final class PatternWatch implements Observer {
     private final InstantSource clock;
     private final SwarmPatterns patterns;
     private volatile IntSupplier live = () -> 1;
-    private final List<Consumer<Pattern>> followers = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Pattern>> listeners = new CopyOnWriteArrayList<>();
     private volatile List<Current> current = List.of();
 
     PatternWatch(LongSupplier nanos, InstantSource clock) {
@@ -42,20 +42,20 @@ public final class PatternWatch implements Observer {
         });
     }
 
-    /** A pattern that lasts, and when it was first seen. */
+    /** An active pattern, and when it was first detected. */
     public record Current(Pattern pattern, Instant since) {}
 
-    /** @param members returns how many live members the agent knows */
+    /** Sets the source of the live member count. */
     void begin(IntSupplier members) {
         live = members;
     }
 
-    /** Has somebody told of each pattern that begins, on the agent's loop. */
-    public void follows(Consumer<Pattern> by) {
-        followers.add(by);
+    /** Adds a listener that runs on the event loop whenever a pattern starts. */
+    public void follows(Consumer<Pattern> listener) {
+        listeners.add(listener);
     }
 
-    /** Returns the patterns that last. Any thread may call this. */
+    /** Returns the active patterns. Thread-safe. */
     public List<Current> current() {
         return current;
     }
@@ -69,17 +69,17 @@ public final class PatternWatch implements Observer {
         current = Stream.concat(current.stream(), Stream.of(new Current(pattern, clock.instant())))
                 .toList();
         LOG.log(Level.INFO, words(pattern));
-        followers.forEach(follower -> follower.accept(pattern));
+        listeners.forEach(listener -> listener.accept(pattern));
     }
 
     private void ended(Pattern pattern) {
         current = current.stream()
-                .filter(lasting -> !lasting.pattern.continues(pattern))
+                .filter(active -> !active.pattern.continues(pattern))
                 .toList();
-        LOG.log(Level.INFO, "over: " + words(pattern));
+        LOG.log(Level.INFO, "pattern ended: " + words(pattern));
     }
 
-    /** Returns a pattern in words. */
+    /** Returns a human-readable description of a pattern. */
     public static String words(Pattern pattern) {
         int agents = pattern.agents();
         String subject = pattern.subject();

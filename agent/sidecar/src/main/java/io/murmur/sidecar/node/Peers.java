@@ -10,46 +10,46 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Remembers the addresses that datagrams go to: their form for the system, which is costly to make, and the versions of the
- * envelope that each peer understands. Only genuine datagrams teach it a version. Belongs to one loop.
+ * Caches per-peer state: the socket address, which is costly to build, and the envelope versions and key that the peer
+ * uses. Only authenticated datagrams update the latter. Confined to the event loop.
  */
 final class Peers {
-    /** A seed that never answered gets this many datagrams in version 2 before version 1 is tried too. */
+    /** Unanswered version 2 datagrams to a new seed before version 1 is tried as well. */
     static final int UNANSWERED_MAX = 3;
-    /** The same for a seed that has used version 2, since an agent of an old release may have taken its place. */
+    /** The same threshold for a seed that has used version 2, which a release 0.1 agent may since have replaced. */
     static final int UNANSWERED_LONG_MAX = 64;
-    /** After this many datagrams in version 1 in a row, a peer is taken to understand no other. */
+    /** Consecutive version 1 datagrams after which a peer is assumed to support only version 1. */
     static final int ONES_MIN = 16;
-    /** The same for a peer that has used version 2 before. */
+    /** Consecutive version 1 datagrams after which a peer that has used version 2 is sent both versions. */
     static final int ONES_DOUBTED_MIN = 4;
     /**
-     * One of this many datagrams to a peer of version 1 is also sent in version 2, in case each took the other for an old
-     * release.
+     * One in this many datagrams to a version 1 peer is also sent in version 2, in case both sides fell back by
+     * mistake.
      */
     static final int TRIAL = 32;
 
-    /** The most datagrams in a row that do not open from a peer whose other ones do: one for each key and version. */
+    /** The maximum number of consecutive undecryptable copies from a known peer: one per key and version. */
     static final int COPIES_MAX = 6;
 
     private final LoadingCache<Address, Peer> peers;
-    private final boolean onlyTwo;
+    private final boolean versionTwoOnly;
     private Map<Address, Peer> seeds = Map.of();
 
-    /** The versions in which a datagram is sent. */
+    /** The envelope versions in which a datagram is sent. */
     enum Speech {
         ONE,
-        /** Both versions, version 1 first. A peer that understands both learns from it that version 2 is enough. */
+        /** Both, version 1 first. The second copy shows a peer that supports both that version 2 suffices. */
         BOTH,
         TWO
     }
 
-    /** A peer at one address. */
+    /** The state of one peer address. */
     static final class Peer {
         private final InetSocketAddress socket;
-        private int keyNumber = -1;
-        private int unopened;
-        private boolean spokeTwo;
-        private int onesInARow;
+        private int keyId = -1;
+        private int rejected;
+        private boolean usedVersionTwo;
+        private int versionOneStreak;
         private int unanswered;
         private int sent;
 
@@ -61,32 +61,32 @@ final class Peers {
             return socket;
         }
 
-        /** Notes under which key of the swarm the peer has sealed a datagram. */
-        void heardUnder(int number) {
-            keyNumber = number;
-            unopened = 0;
+        /** Records the id of the swarm key that the peer last used. */
+        void heardUnder(int id) {
+            keyId = id;
+            rejected = 0;
         }
 
         /**
-         * Notes that the peer sent a datagram that does not open. Returns whether that can be one of the copies that a peer sends
-         * under each of its keys: others of them do open.
+         * Counts an undecryptable datagram. Returns whether it may be one of the copies that a peer sends under each of
+         * its keys.
          */
         boolean sendsCopies() {
-            return ++unopened <= COPIES_MAX;
+            return ++rejected <= COPIES_MAX;
         }
 
         /**
-         * Returns whether the peer seals under this key, as far as is known. If not, it may have an older key alone, because the
-         * swarm changes its key.
+         * Returns whether the peer is known to encrypt with this key. If not, it may have only an older key during a
+         * rotation.
          */
-        boolean sealsUnder(int number) {
-            return keyNumber == number;
+        boolean sealsUnder(int id) {
+            return keyId == id;
         }
     }
 
-    /** Knows no peer yet. Version 1 is never used if {@code versionMin} is 2. */
+    /** Creates an empty cache. Version 1 is never used if {@code versionMin} is 2. */
     Peers(int peersMax, int versionMin) {
-        onlyTwo = versionMin > 1;
+        versionTwoOnly = versionMin > 1;
         peers = Caffeine.newBuilder()
                 .maximumSize(peersMax)
                 .executor(Runnable::run)
@@ -103,52 +103,52 @@ final class Peers {
     }
 
     /**
-     * Returns whether a datagram that does not open tells of a stranger. A member may send copies under other keys, while the swarm
-     * changes its key.
+     * Returns whether an undecryptable datagram indicates a non-member. During key rotation, members send copies under
+     * keys that this agent may lack.
      */
     boolean isStranger(Address from) {
         Peer known = peers.getIfPresent(from);
-        return known == null || known.keyNumber < 0 || !known.sendsCopies();
+        return known == null || known.keyId < 0 || !known.sendsCopies();
     }
 
-    /** Sets the addresses of the seeds. */
+    /** Sets the seed addresses, whose state survives cache eviction. */
     void seeds(List<Address> addresses) {
         Map<Address, Peer> next = new LinkedHashMap<>();
         addresses.forEach(address -> next.put(address, peers.get(address)));
         seeds = next;
     }
 
-    /** Notes that a genuine datagram came from an address in this version. */
+    /** Records an authenticated datagram and its envelope version. */
     void heard(Address from, int version) {
-        if (onlyTwo) {
+        if (versionTwoOnly) {
             return;
         }
         Peer peer = peers.get(from);
         peer.unanswered = 0;
         if (version == 1) {
-            peer.onesInARow++;
+            peer.versionOneStreak++;
         } else {
-            peer.spokeTwo = true;
-            peer.onesInARow = 0;
+            peer.usedVersionTwo = true;
+            peer.versionOneStreak = 0;
         }
     }
 
     /**
      * Returns the versions for the next datagram to a peer.
      *
-     * @param oneIsSpoken whether any agent of the swarm uses version 1
+     * @param versionOneInUse whether any agent in the swarm uses version 1
      */
-    Speech speech(Address to, Peer peer, boolean oneIsSpoken) {
-        if (onlyTwo) {
+    Speech speech(Address to, Peer peer, boolean versionOneInUse) {
+        if (versionTwoOnly) {
             return Speech.TWO;
         }
         int unanswered = peer.unanswered++;
-        if (peer.onesInARow >= ONES_MIN) {
+        if (peer.versionOneStreak >= ONES_MIN) {
             return ++peer.sent % TRIAL == 0 ? Speech.BOTH : Speech.ONE;
         }
-        boolean doubtful = peer.onesInARow >= (peer.spokeTwo ? ONES_DOUBTED_MIN : 1);
-        boolean silent = unanswered >= (peer.spokeTwo ? UNANSWERED_LONG_MAX : UNANSWERED_MAX) && seeds.containsKey(to);
-        boolean unknown = oneIsSpoken && !peer.spokeTwo;
-        return doubtful || silent || unknown ? Speech.BOTH : Speech.TWO;
+        boolean mayBeOld = peer.versionOneStreak >= (peer.usedVersionTwo ? ONES_DOUBTED_MIN : 1);
+        boolean silent = unanswered >= (peer.usedVersionTwo ? UNANSWERED_LONG_MAX : UNANSWERED_MAX) && seeds.containsKey(to);
+        boolean unknown = versionOneInUse && !peer.usedVersionTwo;
+        return mayBeOld || silent || unknown ? Speech.BOTH : Speech.TWO;
     }
 }

@@ -7,22 +7,22 @@ import io.murmur.protocol.wire.EntryDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes entries, and keeps the latest ones. A second copy of an entry is recognised by its bytes, which costs a comparison
- * instead of a hash. Each entry has one slot, and the next entry for that slot replaces it.
+ * Decodes entries through a direct-mapped cache. A duplicate is recognised by comparing its bytes, which is cheaper
+ * than hashing them. A colliding entry replaces the cached one.
  */
 final class RecentEntries implements EntryDecoder {
-    /** Longer entries come in fragments, and hardly ever twice. */
+    /** Longer entries arrive in fragments, and rarely twice. */
     private static final int BYTES_MAX = 1_200;
 
     private final Hasher hasher;
     private final Limits limits;
-    private final @Nullable Entry[] places;
+    private final @Nullable Entry[] slots;
 
-    /** @param placesMax the most entries that are kept; rounded down to a power of two */
-    RecentEntries(Hasher hasher, Limits limits, int placesMax) {
+    /** @param slotsMax the capacity, rounded down to a power of two */
+    RecentEntries(Hasher hasher, Limits limits, int slotsMax) {
         this.hasher = hasher;
         this.limits = limits;
-        this.places = new @Nullable Entry[Integer.highestOneBit(placesMax)];
+        this.slots = new @Nullable Entry[Integer.highestOneBit(slotsMax)];
     }
 
     @Override
@@ -30,22 +30,22 @@ final class RecentEntries implements EntryDecoder {
         if (Entry.peekLength(bytes, offset, length) != length) {
             return null;
         }
-        int place = place(Entry.peekVersion(bytes, offset), Entry.peekOwner(bytes, offset));
-        Entry known = places[place];
-        if (known != null && known.encodedAs(bytes, offset, length)) {
-            return known;
+        int slot = slot(Entry.peekVersion(bytes, offset), Entry.peekOwner(bytes, offset));
+        Entry cached = slots[slot];
+        if (cached != null && cached.encodedAs(bytes, offset, length)) {
+            return cached;
         }
         if (Entry.decode(bytes, offset, length, hasher, limits) instanceof Entry.Decoding.Decoded(Entry entry)) {
             if (length <= BYTES_MAX) {
-                places[place] = entry;
+                slots[slot] = entry;
             }
             return entry;
         }
         return null;
     }
 
-    private int place(long version, long owner) {
+    private int slot(long version, long owner) {
         long mixed = (version ^ Long.rotateLeft(owner, 32)) * 0x9E3779B97F4A7C15L;
-        return (int) (mixed >>> 32) & (places.length - 1);
+        return (int) (mixed >>> 32) & (slots.length - 1);
     }
 }

@@ -14,19 +14,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The addresses where the agent looks for its swarm: configured ones, whose names are resolved again and again, and peers of an
- * earlier run. One thread at a time may resolve them.
+ * The addresses through which the agent finds its swarm: the configured seeds, whose names are resolved periodically,
+ * and peers saved by the previous run. Only one thread at a time may resolve them.
  */
 final class Seeds implements Observer {
     private static final Logger LOG = System.getLogger(Seeds.class.getName());
 
-    private volatile List<HostPort> places;
+    private volatile List<HostPort> configured;
     private final List<Address> remembered;
     private final Set<HostPort> missing = new HashSet<>();
     private volatile boolean joined;
 
-    Seeds(List<HostPort> places, List<Address> remembered) {
-        this.places = places;
+    Seeds(List<HostPort> configured, List<Address> remembered) {
+        this.configured = configured;
         this.remembered = remembered;
         this.joined = !remembered.isEmpty();
     }
@@ -38,41 +38,41 @@ final class Seeds implements Observer {
         }
     }
 
-    /** Returns whether the agent has been in its swarm, in this run or in one whose state it has restored. Thread-safe. */
+    /** Returns whether the agent has joined its swarm, in this run or in the one it restored. Thread-safe. */
     boolean joined() {
         return joined;
     }
 
-    /** Sets the configured addresses. For any thread. */
-    void places(List<HostPort> next) {
-        places = next;
+    /** Replaces the configured seeds. Thread-safe. */
+    void configure(List<HostPort> next) {
+        configured = next;
     }
 
-    /** Returns whether any address is configured. */
+    /** Returns whether any seed is configured. */
     boolean configured() {
-        return !places.isEmpty();
+        return !configured.isEmpty();
     }
 
-    /** Resolves the configured names. */
+    /** Resolves the configured names. May block. */
     SeedList resolve() {
         Set<Address> found = new LinkedHashSet<>();
         boolean unresolved = false;
-        for (HostPort place : places) {
-            List<Address> there = resolve(place);
-            found.addAll(there);
-            unresolved |= there.isEmpty();
-            if (!there.isEmpty()) {
-                missing.remove(place);
-            } else if (missing.add(place)) {
-                LOG.log(Logger.Level.WARNING, "no address that agents can use for the seed {0}, will ask again", place);
+        for (HostPort seed : configured) {
+            List<Address> addresses = resolve(seed);
+            found.addAll(addresses);
+            unresolved |= addresses.isEmpty();
+            if (!addresses.isEmpty()) {
+                missing.remove(seed);
+            } else if (missing.add(seed)) {
+                LOG.log(Logger.Level.WARNING, "seed {0} does not resolve to a usable address; will retry", seed);
             }
         }
         return new SeedList(List.copyOf(found), unresolved, remembered);
     }
 
-    private static List<Address> resolve(HostPort place) {
+    private static List<Address> resolve(HostPort seed) {
         try {
-            return place.resolveAll().stream()
+            return seed.resolveAll().stream()
                     .filter(socket -> !Addresses.needsZone(socket.getAddress()))
                     .map(Addresses::of)
                     .toList();

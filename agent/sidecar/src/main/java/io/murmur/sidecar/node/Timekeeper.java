@@ -11,72 +11,72 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the agent the time of its inputs. Before an input, it also reports that the machine slept or that the wall clock was
- * set. Belongs to the loop.
+ * Timestamps the agent's inputs, first notifying it if the machine was suspended or the wall clock was stepped.
+ * Confined to the event loop.
  */
 final class Timekeeper {
     private static final Logger LOG = System.getLogger(Timekeeper.class.getName());
 
-    private static final long LOOK_NANOS = 1_000_000_000L;
-    /** Smaller corrections of the wall clock are common, and are not logged. */
-    private static final long LOGGED_NANOS = 500_000_000L;
+    private static final long CHECK_NANOS = 1_000_000_000L;
+    /** Smaller wall-clock corrections are common, and are not logged. */
+    private static final long LOGGED_NANOS_MIN = 500_000_000L;
 
     private final WallClock clock;
-    private final Runnable onSleep;
-    private WallClock.Reckoning told;
-    private @Nullable Future<?> looking;
+    private final Runnable onResume;
+    private WallClock.Reckoning reported;
+    private @Nullable Future<?> checks;
 
-    /** Calls {@code onSleep} when the machine has slept, because timers that stood still may be due. */
-    Timekeeper(WallClock clock, Runnable onSleep) {
+    /** Calls {@code onResume} after a suspend, because timers that were paused may be overdue. */
+    Timekeeper(WallClock clock, Runnable onResume) {
         this.clock = clock;
-        this.onSleep = onSleep;
-        this.told = clock.reckoning();
+        this.onResume = onResume;
+        this.reported = clock.reckoning();
     }
 
-    /** Starts to compare the clocks once a second, even without inputs. */
-    void begin(EventLoop loop, Runnable look) {
-        looking = loop.scheduleWithFixedDelay(
+    /** Starts comparing the clocks every second, even without input. */
+    void begin(EventLoop loop, Runnable afterCheck) {
+        checks = loop.scheduleWithFixedDelay(
                 () -> {
                     clock.look();
-                    look.run();
+                    afterCheck.run();
                 },
-                LOOK_NANOS,
-                LOOK_NANOS,
+                CHECK_NANOS,
+                CHECK_NANOS,
                 TimeUnit.NANOSECONDS);
     }
 
     void end() {
-        if (looking != null) {
-            looking.cancel(false);
+        if (checks != null) {
+            checks.cancel(false);
         }
     }
 
-    /** Returns the time of an input. The agent has been told of all changes of the clocks before. */
+    /** Returns the time for an input, after reporting any clock change to the agent. */
     long now(Agent agent) {
         long now = clock.getAsLong();
-        WallClock.Reckoning found = clock.reckoning();
-        if (!found.equals(told)) {
-            long slept = found.sleptNanos() - told.sleptNanos();
-            long set = found.wallAheadNanos() - told.wallAheadNanos();
-            told = found;
-            agent.clock(now, slept, found.wallAheadNanos());
-            log(slept, set);
+        WallClock.Reckoning current = clock.reckoning();
+        if (!current.equals(reported)) {
+            long slept = current.sleptNanos() - reported.sleptNanos();
+            long stepped = current.wallAheadNanos() - reported.wallAheadNanos();
+            reported = current;
+            agent.clock(now, slept, current.wallAheadNanos());
+            log(slept, stepped);
             if (slept > 0) {
-                onSleep.run();
+                onResume.run();
             }
         }
         return now;
     }
 
-    private static void log(long sleptNanos, long setNanos) {
-        if (sleptNanos >= LOGGED_NANOS) {
+    private static void log(long sleptNanos, long steppedNanos) {
+        if (sleptNanos >= LOGGED_NANOS_MIN) {
             LOG.log(
                     Level.INFO,
-                    "the machine slept for " + seconds(sleptNanos) + "; its leases and timers count that time");
+                    "the machine was suspended for " + seconds(sleptNanos) + "; leases and timers include that time");
         }
-        if (Math.abs(setNanos) >= LOGGED_NANOS) {
-            String way = setNanos > 0 ? " forward" : " back";
-            LOG.log(Level.INFO, "the machine's clock was set " + seconds(Math.abs(setNanos)) + way);
+        if (Math.abs(steppedNanos) >= LOGGED_NANOS_MIN) {
+            String direction = steppedNanos > 0 ? " forward" : " back";
+            LOG.log(Level.INFO, "the wall clock jumped " + seconds(Math.abs(steppedNanos)) + direction);
         }
     }
 

@@ -6,32 +6,32 @@ import io.murmur.protocol.agent.Agent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the agent's view of the tree of groups, because making one is too costly for every datagram. It is made anew after an
- * event of the tree, and every 20 ms for what changes by itself. Belongs to the loop.
+ * Caches the agent's view of the group tree, which is too costly to build for every datagram. It is rebuilt after each
+ * tree event, and every 20 ms for state that changes with time. Confined to the event loop.
  */
 final class TreeViewCache {
     /** Much shorter than any useful lease. */
     private static final long STALE_NANOS = 20_000_000L;
 
     private boolean outdated = true;
-    private long seenNanos;
-    private @Nullable TreeView seen;
+    private long builtNanos;
+    private @Nullable TreeView cached;
 
-    /** Has the view made anew when it is next asked for. */
+    /** Forces a rebuild on the next read. */
     void invalidate() {
         outdated = true;
     }
 
-    /** Returns the view, the same object until it changes. Null in a flat swarm. */
+    /** Returns the view, or null in a flat swarm. The instance stays the same until the view changes. */
     @Nullable
     TreeView get(Agent agent, long nowNanos) {
-        boolean stale = outdated || nowNanos - seenNanos >= STALE_NANOS;
+        boolean stale = outdated || nowNanos - builtNanos >= STALE_NANOS;
         if (stale && agent.extension() instanceof Hierarchy hierarchy) {
             TreeView now = hierarchy.view();
-            seen = now.equals(seen) ? seen : now;
+            cached = now.equals(cached) ? cached : now;
             outdated = false;
-            seenNanos = nowNanos;
+            builtNanos = nowNanos;
         }
-        return seen;
+        return cached;
     }
 }

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.node;
 
-/** Tells a writer that the agent's disk did not take the write, and why. */
+/** Thrown when a write is rejected, or left unsynced, because the agent's disk fails. */
 public final class Unsaved extends RuntimeException {
     Unsaved(String message) {
         super(message, null, false, false);

@@ -18,14 +18,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent holds at one moment. All values are immutable, so any thread may read them.
+ * An immutable snapshot of an agent's state, safe to read from any thread.
  *
  * @param state the replicated entries
- * @param home the entries that stay at home
- * @param dead the members that it waits for
- * @param lastVersion the last version it gave or saw
- * @param ends which entries have ended, so that nobody may see them
- * @param tree the agent's view of the tree of groups; null in a flat swarm
+ * @param home the entries of scope {@code agent}, which are not replicated
+ * @param dead the dead members that the agent still waits for
+ * @param lastVersion the highest version that it has issued or seen
+ * @param ends identifies expired entries, which readers must not see
+ * @param tree the agent's view of the group tree, or null in a flat swarm
  */
 public record View(
         State state,
@@ -48,21 +48,17 @@ public record View(
                 tree);
     }
 
-    /** Returns the leader of the agent's own group. Null in a flat swarm. */
+    /** Returns the leader of the agent's own group, or null in a flat swarm. */
     public @Nullable Leadership leadership() {
         return tree == null ? null : Leadership.of(tree);
     }
 
-    /** Returns the part that is saved for the agent's next run. */
+    /** Returns the part that is persisted for the next run. */
     SavedState holdings() {
         return new SavedState(state, home, roster, dead, lastVersion);
     }
 
-    /**
-     * Returns the state with which the agent can start again in this process.
-     *
-     * @param self the agent
-     */
+    /** Returns the state from which the agent {@code self} can restart within this process. */
     RestoredState restored(Member self) {
         List<Entry> entries = new ArrayList<>();
         state.trie().forEach(entries::add);
@@ -72,29 +68,29 @@ public record View(
         return new RestoredState(incarnation, lastVersion, state.watermark(), List.of(), dead, entries);
     }
 
-    /** Returns the state with the entries of a scope. */
+    /** Returns the state that contains a scope's entries. */
     public State of(Scope scope) {
         return scope == Scope.AGENT ? home : state;
     }
 
-    /** Returns the entry at a {@link Scope#place} of that scope. Null if there is none, or a tombstone. */
-    public @Nullable Entry find(Scope scope, Hash place) {
-        Entry entry = of(scope).get(place);
+    /** Returns the visible entry with a key hash ({@link Scope#place}), or null if there is none. */
+    public @Nullable Entry find(Scope scope, Hash keyHash) {
+        Entry entry = of(scope).get(keyHash);
         return entry == null || !isShown(entry) ? null : entry;
     }
 
-    /** Returns whether readers may see an entry of this state: it is no tombstone, and has not ended. */
+    /** Returns whether readers may see an entry, which must be neither a tombstone nor expired. */
     public boolean isShown(Entry entry) {
         return !entry.isTombstone() && !ends.hide(entry);
     }
 
     /**
-     * Returns whether the agent still holds exactly this. Objects are compared by identity, because hashing them would cost
-     * more than a needless new view.
+     * Returns whether this snapshot is still current. Compares by identity, because hashing would cost more than a
+     * redundant snapshot.
      */
     @SuppressWarnings("ReferenceEquality")
-    boolean shows(Agent agent, @Nullable TreeView seen) {
-        return tree == seen
+    boolean shows(Agent agent, @Nullable TreeView currentTree) {
+        return tree == currentTree
                 && state == agent.state()
                 && home == agent.home()
                 && ends == agent.ends()

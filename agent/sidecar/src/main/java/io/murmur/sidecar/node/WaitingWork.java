@@ -4,14 +4,14 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.LongSupplier;
 
-/** What waits, in its order, while the agent answers probes. Belongs to the loop. */
+/** A FIFO queue of work that is deferred so that probes are handled first. Confined to the event loop. */
 final class WaitingWork {
-    /** Some 5 MB of datagrams. Long before that, late answers tell their senders to slow down. */
-    private static final int MAX = 4_096;
-    /** How long the loop may do this before it looks for probes. */
-    private static final long TURN_NANOS = 1_000_000;
+    /** About 5 MB of datagrams. Delayed responses slow the senders down long before this is reached. */
+    private static final int CAPACITY = 4_096;
+    /** How long deferred work may run before the event loop polls for probes. */
+    private static final long SLICE_NANOS = 1_000_000;
 
-    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private final Queue<Runnable> queue = new ArrayDeque<>();
     private final LongSupplier nanos;
 
     WaitingWork(LongSupplier nanos) {
@@ -19,27 +19,27 @@ final class WaitingWork {
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty();
+        return queue.isEmpty();
     }
 
     boolean isFull() {
-        return waiting.size() >= MAX;
+        return queue.size() >= CAPACITY;
     }
 
     void add(Runnable work) {
-        waiting.add(work);
+        queue.add(work);
     }
 
-    /** Does what waits, for a short while. Returns whether anything is left. */
+    /** Runs queued work for one time slice. Returns whether any is left. */
     boolean turn() {
-        long end = nanos.getAsLong() + TURN_NANOS;
-        while (!waiting.isEmpty() && nanos.getAsLong() - end < 0) {
-            waiting.remove().run();
+        long end = nanos.getAsLong() + SLICE_NANOS;
+        while (!queue.isEmpty() && nanos.getAsLong() - end < 0) {
+            queue.remove().run();
         }
-        return !waiting.isEmpty();
+        return !queue.isEmpty();
     }
 
     void clear() {
-        waiting.clear();
+        queue.clear();
     }
 }

@@ -10,29 +10,29 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds writes, in their order, until the agent is ready for them. A writer gets its answer when its write is made, so it slows
- * down by itself and need not try again. The agent refuses a write that has waited for too long. Outcomes are kept until
- * {@link #takeMade}, so that a writer who gets one can read at once what it wrote. Belongs to the loop.
+ * Queues writes in order until the agent is ready for them. A writer is acknowledged only when its write is applied,
+ * which gives backpressure without retries. The agent rejects a write that times out in the queue. Outcomes are
+ * retained until {@link #takeMade}, so that writers can read their own writes. Confined to the event loop.
  */
 final class WriteQueue {
-    /** The most writes that wait. The agent refuses more. */
-    private static final int MAX = 1_024;
+    /** Beyond this, writes bypass the queue, and an agent that is not ready rejects them. */
+    private static final int CAPACITY = 1_024;
 
     private long waitNanosMax;
-    private final Queue<Write<?>> waiting = new ArrayDeque<>();
-    private List<Made<?>> made = new ArrayList<>();
+    private final Queue<Write<?>> queue = new ArrayDeque<>();
+    private List<Made<?>> finished = new ArrayList<>();
 
     WriteQueue(long waitNanosMax) {
         this.waitNanosMax = waitNanosMax;
     }
 
-    /** Sets how long a write waits. */
+    /** Sets the queueing timeout. */
     void waitNanosMax(long nanos) {
         waitNanosMax = nanos;
     }
 
     private record Write<T>(Command<T> command, CompletableFuture<T> outcome, long sinceNanos) {
-        Made<T> make(Agent agent, long nowNanos) {
+        Made<T> apply(Agent agent, long nowNanos) {
             try {
                 return new Made<>(outcome, command.on(agent, nowNanos), null);
             } catch (RuntimeException e) {
@@ -42,9 +42,9 @@ final class WriteQueue {
     }
 
     /**
-     * A write that the agent has taken or refused, but whose writer has no answer yet.
+     * A write that the agent has applied or rejected, but whose writer has not been notified.
      *
-     * @param outcome null if there was a failure
+     * @param outcome null if the write threw an exception
      */
     record Made<T>(
             CompletableFuture<T> writer,
@@ -59,47 +59,50 @@ final class WriteQueue {
         }
     }
 
-    /** Returns and forgets the writes that were made. Their writers are told when the agent's own reads show them. */
+    /**
+     * Removes and returns the finished writes. Notify their writers only after the view that contains them is
+     * published.
+     */
     List<Made<?>> takeMade() {
-        if (made.isEmpty()) {
+        if (finished.isEmpty()) {
             return List.of();
         }
-        List<Made<?>> taken = made;
-        made = new ArrayList<>();
+        List<Made<?>> taken = finished;
+        finished = new ArrayList<>();
         return taken;
     }
 
-    /** Hands a write to the agent, at once or after those that wait. */
+    /** Applies a write immediately, or queues it behind earlier ones. */
     <T> void add(Agent agent, Command<T> command, CompletableFuture<T> outcome, long nowNanos) {
         Write<T> write = new Write<>(command, outcome, nowNanos);
-        boolean waits = !waiting.isEmpty() || !agent.ready();
-        if (waits && waiting.size() < MAX) {
-            waiting.add(write);
+        boolean waits = !queue.isEmpty() || !agent.ready();
+        if (waits && queue.size() < CAPACITY) {
+            queue.add(write);
         } else {
-            made.add(write.make(agent, nowNanos));
+            finished.add(write.apply(agent, nowNanos));
         }
     }
 
-    /** Hands over writes while the agent is ready, and those that have waited for too long. */
+    /** Applies queued writes while the agent is ready, and passes on those that have timed out. */
     void drain(Agent agent, long nowNanos) {
-        while (!waiting.isEmpty() && (agent.ready() || waitEndsNanos() <= nowNanos)) {
-            made.add(waiting.remove().make(agent, nowNanos));
+        while (!queue.isEmpty() && (agent.ready() || waitEndsNanos() <= nowNanos)) {
+            finished.add(queue.remove().apply(agent, nowNanos));
         }
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty();
+        return queue.isEmpty();
     }
 
-    /** Returns when the first write will have waited for too long. */
+    /** Returns when the oldest queued write times out. */
     long waitEndsNanos() {
-        return waiting.element().sinceNanos + waitNanosMax;
+        return queue.element().sinceNanos + waitNanosMax;
     }
 
-    /** Fails all writes that wait, because the agent has stopped. */
+    /** Fails all queued writes, because the agent has stopped. */
     void abandon() {
-        while (!waiting.isEmpty()) {
-            waiting.remove().outcome().completeExceptionally(NettyHost.notRunning());
+        while (!queue.isEmpty()) {
+            queue.remove().outcome().completeExceptionally(NettyHost.notRunning());
         }
     }
 }

@@ -1,7 +1,7 @@
 /**
- * One agent on one event loop. {@link io.murmur.sidecar.node.NettyHost} runs the kernel on the loop's thread. {@link
- * io.murmur.sidecar.node.Node} is what other threads call, and {@link io.murmur.sidecar.node.View} is what they read. An
- * {@link io.murmur.sidecar.node.Observer} is told of everything that happens.
+ * One agent on one event loop. {@link io.murmur.sidecar.node.NettyHost} runs the kernel on the loop's thread. Other
+ * threads call {@link io.murmur.sidecar.node.Node} and read its {@link io.murmur.sidecar.node.View}. An
+ * {@link io.murmur.sidecar.node.Observer} receives every event. Read them in that order.
  */
 @NullMarked
 package io.murmur.sidecar.node;

@@ -3,8 +3,8 @@ package io.murmur.sidecar.run;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.Sockets;
-import io.murmur.sidecar.access.ServerCertificate;
-import io.murmur.sidecar.access.Tokens;
+import io.murmur.sidecar.checkApiFiles.ServerCertificate;
+import io.murmur.sidecar.checkApiFiles.Tokens;
 import io.murmur.sidecar.authority.AuthorityKey;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.transport.EventLoops;
@@ -21,63 +21,63 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 
-/** Checks in advance whether an agent could start on this machine. */
+/** Checks whether an agent could start on this machine, without starting it. */
 public final class Preflight {
     private Preflight() {}
 
     /**
-     * Checks a configuration against this machine.
+     * Validates a configuration against this machine.
      *
-     * @throws IllegalArgumentException with the setting and what is wrong with it
+     * @throws IllegalArgumentException naming the setting and what is wrong with it
      */
     public static void check(Config config) {
         resolve("agent.bind", config.agent().bind());
         if (config.api().enabled()) {
             boolean loopback = resolve("api.bind", config.api().bind()).isLoopbackAddress();
-            refuse(
+            rejectIf(
                     !loopback && !config.api().exposed(),
                     "api.bind: " + config.api().bind()
-                            + " is no loopback address: set api.exposed: true if others are to"
-                            + " use the API, and api.tokens, or it asks nobody who they are");
+                            + " is not a loopback address: set api.exposed: true to serve other hosts,"
++ " and api.tokens to authenticate them");
         }
-        access(config.api());
+        checkApiFiles(config.api());
         if (config.ledger().enabled()) {
-            // not a check of the file alone, because an option or a variable often names the folder
-            refuse(config.store().dataDir().isEmpty(), "ledger.bind needs store.dataDir: the ledger is kept there");
+            // checked here, not when the file is parsed, because a flag or a variable often sets the directory
+            rejectIf(config.store().dataDir().isEmpty(), "ledger.bind needs store.dataDir: the ledger is stored there");
             resolve("ledger.bind", HostPort.parse(config.ledger().bind()));
             config.ledger()
                     .machines()
-                    .forEach(jar -> refuse(!Files.isReadable(Path.of(jar)), "ledger.machines: cannot read " + jar));
+                    .forEach(jar -> rejectIf(!Files.isReadable(Path.of(jar)), "ledger.machines: cannot read " + jar));
         }
         if (!config.api().health().isEmpty()) {
             resolve("api.health", HostPort.parse(config.api().health()));
         }
         if (!config.dns().bind().isEmpty()) {
-            HostPort place = HostPort.parse(config.dns().bind());
-            refuse(
-                    !resolve("dns.bind", place).isLoopbackAddress(),
-                    "dns.bind: " + place
-                            + " is no loopback address; a resolver of this machine can ask there for others");
+            HostPort address = HostPort.parse(config.dns().bind());
+            rejectIf(
+                    !resolve("dns.bind", address).isLoopbackAddress(),
+                    "dns.bind: " + address
+                            + " is not a loopback address; serve other hosts through a local forwarding resolver");
         }
         if (EventLoops.resolved(config.transport().sockets()) == Sockets.EPOLL && !Epoll.isAvailable()) {
-            Throwable why = Epoll.unavailabilityCause();
+            Throwable cause = Epoll.unavailabilityCause();
             throw new IllegalArgumentException(
-                    "transport.sockets: epoll does not load here (" + why + "); auto takes what there is", why);
+                    "transport.sockets: epoll is not available (" + cause + "); use auto or nio", cause);
         }
         if (!config.security().authority().isEmpty()) {
             AuthorityKey.read(config.security().authority());
         }
         if (!config.telemetry().configuration().isEmpty()) {
-            parse(Path.of(config.telemetry().configuration()));
+            checkTelemetry(Path.of(config.telemetry().configuration()));
         }
-        config.events().handlers().forEach(handler -> program(handler.run().getFirst()));
+        config.events().handlers().forEach(handler -> checkExecutable(handler.run().getFirst()));
         if (!config.store().dataDir().isEmpty()) {
-            store(Path.of(config.store().dataDir()).toAbsolutePath());
+            checkDataDirectory(Path.of(config.store().dataDir()).toAbsolutePath());
         }
     }
 
-    /** Checks the files that say who may use the API, and the folders of those that it writes. */
-    private static void access(Config.Api api) {
+    /** Validates the API's token and certificate files, and the directories of the files that it writes. */
+    private static void checkApiFiles(Config.Api api) {
         if (!api.tokens().isEmpty()) {
             try {
                 var _ = Tokens.read(Path.of(api.tokens()));
@@ -88,36 +88,39 @@ public final class Preflight {
         if (!api.certificate().isEmpty()) {
             var _ = ServerCertificate.of(api.certificate(), api.privateKey(), new Troubles(), InstantSource.system());
         }
-        Map.of("api.socket", api.socket(), "api.audit", api.audit()).forEach((knob, file) -> {
-            Path folder = Path.of(file).toAbsolutePath().getParent();
-            refuse(
-                    !file.isEmpty() && (folder == null || !Files.isWritable(folder)),
-                    knob + ": there is no folder " + folder + " that this user may write to");
+        Map.of("api.socket", api.socket(), "api.audit", api.audit()).forEach((key, file) -> {
+            Path directory = Path.of(file).toAbsolutePath().getParent();
+            rejectIf(
+                    !file.isEmpty() && (directory == null || !Files.isWritable(directory)),
+                    key + ": there is no folder " + directory + " that this user may write to");
         });
     }
 
-    /** Checks that a program can be run. One without a slash is looked for on the PATH, which may change. */
-    private static void program(String file) {
-        refuse(
+    /**
+     * Checks that a handler is executable. A name without a slash is skipped: it is looked up on the PATH, which may
+     * change.
+     */
+    private static void checkExecutable(String file) {
+        rejectIf(
                 file.indexOf('/') >= 0 && !(Files.isRegularFile(Path.of(file)) && Files.isExecutable(Path.of(file))),
-                "events.handlers: this user cannot run " + file);
+                "events.handlers: this user cannot execute " + file);
     }
 
-    private static void refuse(boolean wrong, String why) {
-        if (wrong) {
-            throw new IllegalArgumentException(why);
+    private static void rejectIf(boolean invalid, String message) {
+        if (invalid) {
+            throw new IllegalArgumentException(message);
         }
     }
 
-    private static InetAddress resolve(String knob, HostPort place) {
+    private static InetAddress resolve(String key, HostPort address) {
         try {
-            return place.resolve().getAddress();
+            return address.resolve().getAddress();
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException(knob + ": there is no address for the name " + place.host(), e);
+            throw new IllegalArgumentException(key + ": cannot resolve " + address.host(), e);
         }
     }
 
-    private static void parse(Path file) {
+    private static void checkTelemetry(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             Objects.requireNonNull(DeclarativeConfiguration.parse(in));
         } catch (IOException e) {
@@ -127,13 +130,13 @@ public final class Preflight {
         }
     }
 
-    /** Checks that the data directory can be written, or can be created in the nearest directory that exists. */
-    private static void store(Path folder) {
-        Path there = folder;
-        while (!Files.exists(there) && there.getParent() != null) {
-            there = there.getParent();
+    /** Checks that the data directory is writable, or can be created under its nearest existing ancestor. */
+    private static void checkDataDirectory(Path directory) {
+        Path existing = directory;
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
         }
-        refuse(!Files.isDirectory(there), "store.dataDir: " + there + " is no folder");
-        refuse(!Files.isWritable(there), "store.dataDir: this user may not write to " + there);
+        rejectIf(!Files.isDirectory(existing), "store.dataDir: " + existing + " is not a directory");
+        rejectIf(!Files.isWritable(existing), "store.dataDir: this user cannot write to " + existing);
     }
 }

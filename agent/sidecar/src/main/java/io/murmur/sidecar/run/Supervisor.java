@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Tells the program that started the agent how far it is, as systemd wants it (sd_notify): a datagram to a Unix socket. */
+/** Reports the agent's state to systemd by the sd_notify protocol: one datagram to a Unix socket. */
 public final class Supervisor {
     private static final Logger LOG = System.getLogger(Supervisor.class.getName());
 
@@ -25,32 +25,32 @@ public final class Supervisor {
         this.socket = socket;
     }
 
-    /** Returns the supervisor that the environment names. If it names none, nothing is told. */
+    /** Returns the supervisor that {@code NOTIFY_SOCKET} names. Without that variable, notifications are skipped. */
     public static Supervisor of(Map<String, String> environment) {
         return new Supervisor(environment.getOrDefault("NOTIFY_SOCKET", ""));
     }
 
-    /** Says that the agent serves. */
+    /** Reports that the agent is serving. */
     public void ready() {
-        tell("READY=1");
+        send("READY=1");
     }
 
-    /** Says that the agent leaves the swarm, which takes a moment. */
+    /** Reports that the agent is leaving the swarm, which takes a short while. */
     public void stopping() {
-        tell("STOPPING=1");
+        send("STOPPING=1");
     }
 
-    private void tell(String state) {
+    private void send(String state) {
         if (socket.isEmpty()) {
             return;
         }
         if (EventLoops.resolved(Sockets.AUTO) != Sockets.EPOLL) {
-            LOG.log(Level.WARNING, "{0} is not told {1}: that needs Netty''s native library", socket, state);
+            LOG.log(Level.WARNING, "cannot send {1} to {0}: Netty''s native library is not available", socket, state);
             return;
         }
         EventLoopGroup loop = EventLoops.of(Sockets.EPOLL, 1, "murmur-supervisor");
         try {
-            // a path that begins with @ names no file, but a socket of the system's abstract names
+            // a leading @ denotes Linux's abstract socket namespace
             Channel channel = new Bootstrap()
                     .group(loop)
                     .channel(EpollDomainDatagramChannel.class)
@@ -62,8 +62,8 @@ public final class Supervisor {
                     .sync();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (Exception e) { // Netty throws exceptions of the system that no signature declares
-            LOG.log(Level.WARNING, "{0} cannot be told {1}: {2}", socket, state, e);
+        } catch (Exception e) { // Netty throws checked exceptions that no signature declares
+            LOG.log(Level.WARNING, "cannot send {1} to {0}: {2}", socket, state, e);
         } finally {
             var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }

@@ -1,4 +1,7 @@
-/** Puts the parts together: {@link io.murmur.sidecar.run.Sidecar} is one agent with its store, its API and its telemetry. */
+/**
+ * Assembly and startup of an agent. {@link io.murmur.sidecar.run.Sidecar} is one agent with its store, API and
+ * telemetry.
+ */
 @NullMarked
 package io.murmur.sidecar.run;
 

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs several of an owner's entries at once: all that it wrote since it last told the others any. A check of a signature costs
- * each agent more than everything else about an entry, so in a stream of writes this is what counts.
+ * Signs all entries written since the last transmission with one signature. Verifying a signature costs a receiver more
+ * than everything else it does with an entry, so batching raises write throughput.
  */
 public final class BatchSigner implements Signer {
     private final OwnerKey owner;
@@ -35,47 +35,50 @@ public final class BatchSigner implements Signer {
         return seal == null ? () -> owner.seal(content) : seal;
     }
 
-    /** Entries that one signature covers. It takes more of them until one of them is told. */
+    /** Entries that share one signature. Accepts more until the first of their seals is needed. */
     private final class Batch {
         private final List<Hash> contents = new ArrayList<>();
         private @Nullable List<byte[]> seals;
 
-        /** Returns a place in this batch; null if it is signed or full. */
+        /** Returns a slot in this batch, or null if the batch is signed or full. */
         synchronized @Nullable LateSeal add(Hash content) {
             if (seals != null || contents.size() == SharedSeal.CONTENTS_MAX) {
                 return null;
             }
             contents.add(content);
-            return new Place(this, contents.size() - 1);
+            return new Slot(this, contents.size() - 1);
         }
 
-        private synchronized byte[] seal(int place) {
-            List<byte[]> made = seals;
-            if (made == null) {
-                made = contents.size() == 1
-                        ? List.of(owner.seal(contents.getFirst())) // shorter, and every release can read it
+        private synchronized byte[] seal(int index) {
+            List<byte[]> signed = seals;
+            if (signed == null) {
+                signed = contents.size() == 1
+                        ? List.of(owner.seal(contents.getFirst())) // shorter, and readable by every release
                         : SharedSeal.of(owner, contents, new Hasher());
-                seals = made;
+                seals = signed;
             }
-            return made.get(place);
+            return signed.get(index);
         }
     }
 
-    /** An entry's place in a batch. Once it has its seal it lets go of the others, which may not live as long. */
-    private static final class Place implements LateSeal {
-        private final int number;
+    /**
+     * An entry's slot in a batch. Releases the batch once it has its seal, because the other entries may be collected
+     * sooner.
+     */
+    private static final class Slot implements LateSeal {
+        private final int index;
         private @Nullable Batch batch;
         private byte[] seal = new byte[0];
 
-        Place(Batch batch, int number) {
+        Slot(Batch batch, int index) {
             this.batch = batch;
-            this.number = number;
+            this.index = index;
         }
 
         @Override
         public synchronized byte[] bytes() {
             if (batch != null) {
-                seal = batch.seal(number);
+                seal = batch.seal(index);
                 batch = null;
             }
             return seal;

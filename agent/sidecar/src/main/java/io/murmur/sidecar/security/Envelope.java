@@ -8,35 +8,36 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals and opens datagrams: in version 2 for agents that know it, in version 1 for others.
+ * Encrypts (seals) and decrypts (opens) datagrams: in version 2 for peers that support it, and in version 1 for the
+ * others.
  *
  * <pre>
  *  0  version    1 byte
- *  1  swarm tag  2 bytes   to tell a stranger's datagram without opening it
+ *  1  swarm tag  2 bytes   rejects another swarm's datagram without decrypting it
  *  3  key id     2 bytes
- *  5  more of the header, and what is sealed: {@link VersionOne}, {@link VersionTwo}
+ *  5  the rest of the header, and the ciphertext: see {@link VersionOne} and {@link VersionTwo}
  * </pre>
  *
- * <p>In version 2 a stamp is sealed before the datagram. It says when the datagram was sent, by the sender's wall clock, and how
- * long ago version 1 was last heard by the sender or by any agent it heard from. So all agents soon know whether their swarm still
- * needs version 1. Belongs to one loop.
+ * <p>In version 2 the plaintext starts with a stamp. It holds the sender's wall-clock time, and how long ago the
+ * sender, or any agent it heard from, last saw version 1. All agents thus soon learn whether their swarm still needs
+ * version 1. Confined to one event loop.
  */
 public final class Envelope {
-    /** The most bytes that the envelope adds to a datagram. */
+    /** The maximum number of bytes that the envelope adds to a datagram. */
     public static final int OVERHEAD_BYTES = VersionTwo.OVERHEAD_BYTES;
 
-    /** Bytes before a datagram that {@link #seal} overwrites. */
+    /** The headroom before a datagram, which {@link #seal} overwrites. */
     public static final int STAMP_BYTES = VersionTwo.STAMP_BYTES;
 
-    /** The {@link #sentMillis} of a datagram that does not say when it was sent. */
+    /** The {@link #sentMillis} of a datagram without a timestamp. */
     public static final long NOT_SAID = -1;
 
     private static final int SWARM_AT = 1;
     private static final int KEY_AT = 3;
     private static final int MILLIS_BITS = 48;
     private static final long MILLIS_MAX = (1L << MILLIS_BITS) - 1;
-    /** After this time without version 1, the swarm counts as one that does not need it. */
-    private static final long ONE_FORGOTTEN_SECONDS = 3_600;
+    /** After this long without version 1 traffic, the swarm is assumed not to need it. */
+    private static final long VERSION_ONE_TTL_SECONDS = 3_600;
 
     private static final long NEVER_SECONDS = 0xFFFF;
 
@@ -52,50 +53,50 @@ public final class Envelope {
     private int keyNumber;
     private int length;
     private long sentMillis;
-    private long oneHeardMillis = Long.MIN_VALUE;
+    private long versionOneSeenMillis = Long.MIN_VALUE;
 
     /**
      * The limits of an envelope.
      *
-     * @param versionMin the oldest version that is opened, 1 or 2
-     * @param sealedBytesMax the longest datagram, with its envelope, that is opened
-     * @param sendersMax the most senders that are remembered; the one that was silent for longest is forgotten first
+     * @param versionMin the oldest version to accept, 1 or 2
+     * @param sealedBytesMax the longest datagram to accept, including its envelope
+     * @param sendersMax the maximum number of senders with a replay window; the least recently heard is evicted first
      */
     public record Terms(int versionMin, int sealedBytesMax, int sendersMax) {}
 
     /**
-     * Begins a new session.
+     * Starts a new session.
      *
      * @param wallMillis the wall clock, in milliseconds since the Unix epoch
      */
-    public Envelope(Keyring keyring, Terms terms, SecureRandom random, LongSupplier wallMillis) {
-        this.versionMin = terms.versionMin;
+    public Envelope(Keyring keyring, Terms settings, SecureRandom random, LongSupplier wallMillis) {
+        this.versionMin = settings.versionMin;
         this.keys = keyring.keys();
         this.swarmTag = keyring.swarmTag();
-        this.one = new VersionOne(keyring.swarm().getBytes(StandardCharsets.UTF_8), terms.sendersMax, random);
-        this.two = new VersionTwo(keyring, terms.sendersMax, random);
-        this.sealedBytesMax = terms.sealedBytesMax;
-        this.plain = new byte[terms.sealedBytesMax];
+        this.one = new VersionOne(keyring.swarm().getBytes(StandardCharsets.UTF_8), settings.sendersMax, random);
+        this.two = new VersionTwo(keyring, settings.sendersMax, random);
+        this.sealedBytesMax = settings.sealedBytesMax;
+        this.plain = new byte[settings.sealedBytesMax];
         this.wallMillis = wallMillis;
     }
 
-    /** Takes other keys of the same swarm. What the senders of datagrams have sent so far is remembered. */
+    /** Switches to another keyring of the same swarm. Replay windows are retained. */
     public void keyring(Keyring keyring) {
         keys = keyring.keys();
         two.keyring(keyring);
     }
 
     /**
-     * Seals a datagram in version 2, or in version 1 for an agent that knows no other. Overwrites the {@link #STAMP_BYTES}
-     * before the datagram. Returns how many bytes were written to {@code into}.
+     * Encrypts a datagram under the primary key, overwriting the {@link #STAMP_BYTES} before it. Returns the number of
+     * bytes written to {@code into}.
      */
     public int seal(int version, byte[] bytes, int offset, int length, byte[] into) {
         return seal(version, 0, bytes, offset, length, into);
     }
 
-    /** Does the same with another key than the first: the one at a place of the keyring. */
-    public int seal(int version, int place, byte[] bytes, int offset, int length, byte[] into) {
-        Keyring.Key key = keys.get(place);
+    /** Encrypts a datagram likewise, under the key at an index of the keyring. */
+    public int seal(int version, int keyIndex, byte[] bytes, int offset, int length, byte[] into) {
+        Keyring.Key key = keys.get(keyIndex);
         into[0] = (byte) version;
         Gcm.SHORTS.set(into, SWARM_AT, (short) swarmTag);
         Gcm.SHORTS.set(into, KEY_AT, (short) key.id());
@@ -107,115 +108,113 @@ public final class Envelope {
             Gcm.LONGS.set(bytes, stampAt, stamp(wallMillis.getAsLong()));
             return two.seal(key, bytes, stampAt, length + STAMP_BYTES, into);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a fresh nonce and enough room always seal", e);
+            throw new IllegalStateException("encryption cannot fail with a fresh nonce and a large enough buffer", e);
         }
     }
 
-    /** Opens a datagram. If it is genuine and new, {@link #plain()} holds it afterwards. */
+    /** Decrypts a datagram. If it is authentic and not a replay, {@link #plain()} contains it afterwards. */
     public Opening open(byte[] bytes, int offset, int sealedLength) {
-        int spoken = sealedLength < VersionOne.OVERHEAD_BYTES ? 0 : bytes[offset];
-        int overhead = spoken == 1 ? VersionOne.OVERHEAD_BYTES : VersionTwo.OVERHEAD_BYTES;
-        if (spoken < 1 || spoken > 2 || sealedLength < overhead || sealedLength > sealedBytesMax) {
+        int wireVersion = sealedLength < VersionOne.OVERHEAD_BYTES ? 0 : bytes[offset];
+        int overhead = wireVersion == 1 ? VersionOne.OVERHEAD_BYTES : VersionTwo.OVERHEAD_BYTES;
+        if (wireVersion < 1 || wireVersion > 2 || sealedLength < overhead || sealedLength > sealedBytesMax) {
             return Opening.MALFORMED;
         }
         if (((short) Gcm.SHORTS.get(bytes, offset + SWARM_AT) & 0xFFFF) != swarmTag) {
             return Opening.OTHER_SWARM;
         }
-        if (spoken < versionMin) {
+        if (wireVersion < versionMin) {
             return Opening.OTHER_VERSION;
         }
         Keyring.Key key = find((short) Gcm.SHORTS.get(bytes, offset + KEY_AT) & 0xFFFF);
         if (key == null) {
             return Opening.OTHER_KEY;
         }
-        Opening opening = decrypt(spoken, key, bytes, offset, sealedLength);
-        if (opening == Opening.OPENED) {
+        Opening result = decrypt(wireVersion, key, bytes, offset, sealedLength);
+        if (result == Opening.OPENED) {
             keyNumber = key.id();
-            version = spoken;
+            version = wireVersion;
             length = sealedLength - overhead;
-            hear(wallMillis.getAsLong());
+            readStamp(wallMillis.getAsLong());
         }
-        return opening;
+        return result;
     }
 
-    private Opening decrypt(int spoken, Keyring.Key key, byte[] bytes, int offset, int sealedLength) {
+    private Opening decrypt(int wireVersion, Keyring.Key key, byte[] bytes, int offset, int sealedLength) {
         try {
-            return spoken == 1
+            return wireVersion == 1
                     ? one.open(key, bytes, offset, sealedLength, plain, STAMP_BYTES)
                     : two.open(key, bytes, offset, sealedLength, plain);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a datagram of checked length can be opened or is forged", e);
+            throw new IllegalStateException("decryption of a length-checked datagram can fail only on its tag", e);
         }
     }
 
-    /** Returns the datagram that was opened last: {@link #length} bytes from {@link #STAMP_BYTES} on. */
+    /** Returns the buffer with the last opened datagram: {@link #length} bytes at offset {@link #STAMP_BYTES}. */
     public byte[] plain() {
         return plain;
     }
 
-    /** Returns the length of the datagram that was opened last. */
+    /** Returns the length of the last opened datagram. */
     public int length() {
         return length;
     }
 
-    /** Returns the number of the key that has sealed the datagram that was opened last. */
+    /** Returns the key id of the last opened datagram. */
     public int keyNumber() {
         return keyNumber;
     }
 
-    /** Returns how many keys there are. */
     public int keyCount() {
         return keys.size();
     }
 
-    /** Returns the number of the first key, which seals. */
+    /** Returns the id of the primary key, which encrypts. */
     public int firstKeyNumber() {
         return keys.getFirst().id();
     }
 
-    /** Returns the version of the datagram that was opened last. */
+    /** Returns the envelope version of the last opened datagram. */
     public int version() {
         return version;
     }
 
     /**
-     * Returns when the datagram that was opened last was sent, by its sender's wall clock. Returns {@link #NOT_SAID} for
-     * version 1.
+     * Returns when the last opened datagram was sent, by its sender's wall clock, or {@link #NOT_SAID} for version 1.
      */
     public long sentMillis() {
         return sentMillis;
     }
 
-    /** Returns whether any agent of the swarm used version 1 within the last hour. */
+    /** Returns whether any agent in the swarm has used version 1 within the last hour. */
     public boolean oneIsSpoken() {
-        return oneHeardSeconds(wallMillis.getAsLong()) != NEVER_SECONDS;
+        return versionOneAgeSeconds(wallMillis.getAsLong()) != NEVER_SECONDS;
     }
 
-    private void hear(long nowMillis) {
+    private void readStamp(long nowMillis) {
         if (version == 1) {
             sentMillis = NOT_SAID;
-            oneHeardMillis = nowMillis;
+            versionOneSeenMillis = nowMillis;
             return;
         }
         long stamp = (long) Gcm.LONGS.get(plain, 0);
         sentMillis = stamp & MILLIS_MAX;
         long seconds = stamp >>> MILLIS_BITS;
-        if (seconds < ONE_FORGOTTEN_SECONDS) {
-            oneHeardMillis = Math.max(oneHeardMillis, nowMillis - 1_000 * seconds);
+        if (seconds < VERSION_ONE_TTL_SECONDS) {
+            versionOneSeenMillis = Math.max(versionOneSeenMillis, nowMillis - 1_000 * seconds);
         }
     }
 
     private long stamp(long nowMillis) {
-        return oneHeardSeconds(nowMillis) << MILLIS_BITS | (nowMillis & MILLIS_MAX);
+        return versionOneAgeSeconds(nowMillis) << MILLIS_BITS | (nowMillis & MILLIS_MAX);
     }
 
-    private long oneHeardSeconds(long nowMillis) {
-        if (oneHeardMillis == Long.MIN_VALUE) {
+    private long versionOneAgeSeconds(long nowMillis) {
+        if (versionOneSeenMillis == Long.MIN_VALUE) {
             return NEVER_SECONDS;
         }
-        // rounded up, so that the value ages even while agents pass it on
-        long seconds = Math.ceilDiv(Math.max(0, nowMillis - oneHeardMillis), 1_000L);
-        return seconds < ONE_FORGOTTEN_SECONDS ? seconds : NEVER_SECONDS;
+        // rounded up, so that the value ages even while agents relay it
+        long seconds = Math.ceilDiv(Math.max(0, nowMillis - versionOneSeenMillis), 1_000L);
+        return seconds < VERSION_ONE_TTL_SECONDS ? seconds : NEVER_SECONDS;
     }
 
     private Keyring.@Nullable Key find(int id) {

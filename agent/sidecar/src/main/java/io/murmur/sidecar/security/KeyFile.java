@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A file with the keys of a swarm in Base64, one a line. Empty lines, and lines that begin with #, are no keys.
+ * A file of swarm keys in Base64, one per line. Blank lines and lines that start with # are ignored.
  *
  * @param path may be a symbolic link
  */
 public record KeyFile(Path path) {
-    /** Returns the keys in their order, whatever they look like. */
+    /** Returns the keys in file order, without validating them. */
     public List<String> read() throws IOException {
         return TextFile.lines(path).stream()
                 .map(String::strip)
@@ -37,27 +37,26 @@ public record KeyFile(Path path) {
         return !line.isEmpty() && !line.startsWith("#");
     }
 
-    /** Replaces the keys, and returns when they are on the disk. A comment stays with the key below it. */
+    /** Replaces the keys and syncs the file. A comment stays with the key below it. */
     public void write(List<String> keys) throws IOException {
         Path file = path.toRealPath();
         byte[] text = text(TextFile.lines(file), keys).getBytes(StandardCharsets.UTF_8);
         try {
             replace(file, text);
         } catch (FileSystemException e) {
-            // The agent may write the file, but not its folder, or not give the file to its owner. Or the file is
-            // mounted alone.
+            // Write in place if the directory is not writable, the owner cannot be set, or the file is a bind mount.
             save(file, text);
         }
     }
 
     private static void replace(Path file, byte[] text) throws IOException {
-        Path whole = Files.createTempFile(file.getParent(), file.getFileName().toString(), ".new", secretly(file));
+        Path temporary = Files.createTempFile(file.getParent(), file.getFileName().toString(), ".new", ownerOnly(file));
         try {
-            resemble(file, whole);
-            save(whole, text);
-            Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
+            copyPermissions(file, temporary);
+            save(temporary, text);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
-            Files.deleteIfExists(whole);
+            Files.deleteIfExists(temporary);
         }
     }
 
@@ -78,7 +77,7 @@ public record KeyFile(Path path) {
         return text.append(String.join("", comment)).toString();
     }
 
-    private static FileAttribute<?>[] secretly(Path file) {
+    private static FileAttribute<?>[] ownerOnly(Path file) {
         boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
         return posix
                 ? new FileAttribute<?>[] {
@@ -87,9 +86,9 @@ public record KeyFile(Path path) {
                 : new FileAttribute<?>[0];
     }
 
-    /** Lets the same users read a file that could read another. */
-    private static void resemble(Path file, Path whole) throws IOException {
-        PosixFileAttributeView next = Files.getFileAttributeView(whole, PosixFileAttributeView.class);
+    /** Copies a file's owner, group and permissions. */
+    private static void copyPermissions(Path file, Path temporary) throws IOException {
+        PosixFileAttributeView next = Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
         if (next != null) {
             PosixFileAttributes before = Files.readAttributes(file, PosixFileAttributes.class);
             next.setOwner(before.owner());
@@ -100,9 +99,9 @@ public record KeyFile(Path path) {
 
     private static void save(Path file, byte[] text) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            ByteBuffer left = ByteBuffer.wrap(text);
-            while (left.hasRemaining()) {
-                channel.write(left, left.position());
+            ByteBuffer remaining = ByteBuffer.wrap(text);
+            while (remaining.hasRemaining()) {
+                channel.write(remaining, remaining.position());
             }
             channel.truncate(text.length);
             channel.force(true);

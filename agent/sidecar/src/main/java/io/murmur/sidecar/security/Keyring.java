@@ -15,17 +15,17 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a swarm, and its name. The first key seals, and every key opens. To change the key without a pause, add the new
- * one last on all agents, then move it to the front on all agents, then remove the old one.
+ * A swarm's name and keys. The first (primary) key encrypts, and every key decrypts. To rotate keys without downtime,
+ * append the new key on all agents, then make it primary on all agents, then remove the old one.
  */
 public final class Keyring {
-    /** Length of every key, in bytes. */
+    /** The length of a key. */
     public static final int KEY_BYTES = 32;
 
     private final String swarm;
     private final List<Key> keys;
 
-    /** A key and its number in datagrams. The number reveals nothing about the key. */
+    /** A key and the id that datagrams carry for it. The id reveals nothing about the key. */
     record Key(int id, SecretKeySpec secret) {
         String encoded() {
             return Base64.getEncoder().encodeToString(secret.getEncoded());
@@ -38,9 +38,10 @@ public final class Keyring {
     }
 
     /**
-     * Reads keys in Base64.
+     * Parses keys in Base64.
      *
-     * @throws IllegalArgumentException if there is none, or one is not 32 bytes in Base64, or one is there twice
+     * @throws IllegalArgumentException if there is no key, a key is not 32 bytes in Base64, or two keys have the same
+     *     id
      */
     public static Keyring of(String swarm, List<String> encoded) {
         if (encoded.isEmpty()) {
@@ -50,50 +51,50 @@ public final class Keyring {
         for (String text : encoded) {
             Key key = key(decode(text));
             if (keys.stream().anyMatch(other -> other.id == key.id)) {
-                throw new IllegalArgumentException("two keys of the keyring are the same, or look the same");
+                throw new IllegalArgumentException("two keys in the keyring are identical, or have the same id");
             }
             keys.add(key);
         }
         return new Keyring(swarm, List.copyOf(keys));
     }
 
-    /** Returns the numbers of the keys in their order. The first one seals. */
+    /** Returns the key ids in order, the primary key's first. */
     public List<Integer> numbers() {
         return keys.stream().map(Key::id).toList();
     }
 
-    /** Returns the number of a key in Base64. */
+    /** Returns the id of a key given in Base64. */
     public static int number(String encoded) {
         return key(decode(encoded)).id;
     }
 
-    /** Returns a number of a key as people see it. */
-    public static String text(int number) {
-        return HexFormat.of().toHexDigits((short) number);
+    /** Formats a key id as four hex digits. */
+    public static String text(int id) {
+        return HexFormat.of().toHexDigits((short) id);
     }
 
-    /** Returns the keys in Base64, as a key file has them. */
+    /** Returns the keys in Base64, as a key file stores them. */
     public List<String> encoded() {
         return keys.stream().map(Key::encoded).toList();
     }
 
-    /** Returns a keyring with one more key, which is the last. */
+    /** Returns a keyring with a key appended. */
     public Keyring plus(String encoded) {
         return of(swarm, Stream.concat(encoded().stream(), Stream.of(encoded)).toList());
     }
 
-    /** Returns a keyring with only the keys of these numbers, in this order. There must be at least one. */
-    public Keyring only(List<Integer> numbers) {
+    /** Returns a keyring with only the keys that have these ids, in this order. At least one must match. */
+    public Keyring only(List<Integer> ids) {
         List<Key> chosen = new ArrayList<>();
-        numbers.forEach(number ->
-                keys.stream().filter(key -> key.id == number).findFirst().ifPresent(chosen::add));
+        ids.forEach(id ->
+                keys.stream().filter(key -> key.id == id).findFirst().ifPresent(chosen::add));
         if (chosen.isEmpty()) {
             throw new IllegalArgumentException("a keyring needs at least one key");
         }
         return new Keyring(swarm, List.copyOf(chosen));
     }
 
-    /** Returns a new key in Base64. */
+    /** Returns a new random key in Base64. */
     public static String generate(SecureRandom random) {
         byte[] key = new byte[KEY_BYTES];
         random.nextBytes(key);
@@ -131,7 +132,10 @@ public final class Keyring {
         return swarm;
     }
 
-    /** Returns 16 bits that tell most swarms apart at no cost. The whole name is authenticated as well. */
+    /**
+     * Returns a 16-bit hash of the swarm's name, which cheaply distinguishes most swarms. The full name is
+     * authenticated too.
+     */
     int swarmTag() {
         return tag("murmur swarm id", swarm.getBytes(StandardCharsets.UTF_8));
     }

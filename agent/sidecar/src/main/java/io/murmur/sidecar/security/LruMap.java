@@ -3,7 +3,7 @@ package io.murmur.sidecar.security;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A map with a limited size. When it is full, the entry that was unused for longest is removed. */
+/** A bounded map that evicts its least recently used entry. */
 final class LruMap<K, V> extends LinkedHashMap<K, V> {
     private final int sizeMax;
 

@@ -14,20 +14,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks Ed25519 signatures with native code (Amazon Corretto Crypto Provider), in half the time that Bouncy Castle takes. To load it
- * costs as much as some thousand checks save, and some megabytes. So it is loaded beside the agent's work, and only once agents have
- * checked that many. Where it does not load, Bouncy Castle goes on.
+ * Verifies Ed25519 signatures in native code (Amazon Corretto Crypto Provider), twice as fast as Bouncy Castle. Loading
+ * it costs a few megabytes and as much time as several thousand verifications save, so it is loaded in the background,
+ * and only after that many. If it fails to load, Bouncy Castle remains in use.
  */
 final class NativeChecks {
     private static final Logger LOG = System.getLogger(NativeChecks.class.getName());
     private static final String PROVIDER = "com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider";
-    /** What comes before the 32 bytes of a key in its X.509 encoding (RFC 8410). */
+    /** The bytes that precede a raw key in its X.509 encoding (RFC 8410). */
     private static final byte[] PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
 
-    /** To load the code takes as long as it saves in so many checks. */
-    private static final int CHECKS_BEFORE = 8_192;
+    /** The number of verifications whose savings pay for loading the library. */
+    private static final int LOAD_THRESHOLD = 8_192;
 
-    private static final AtomicInteger CHECKS = new AtomicInteger();
+    private static final AtomicInteger VERIFICATIONS = new AtomicInteger();
     private static volatile @Nullable NativeChecks loaded;
 
     private final Provider provider;
@@ -38,15 +38,15 @@ final class NativeChecks {
         this.keys = KeyFactory.getInstance("Ed25519");
     }
 
-    /** Is called before each check. Returns null until the agents of this process have checked enough, and the code is loaded. */
+    /** Counts one verification. Returns null until the process has done enough of them and the library has loaded. */
     static @Nullable NativeChecks ifWorthwhile() {
-        if (loaded == null && CHECKS.incrementAndGet() == CHECKS_BEFORE) {
+        if (loaded == null && VERIFICATIONS.incrementAndGet() == LOAD_THRESHOLD) {
             Thread.ofPlatform().daemon().name("murmur-native").start(NativeChecks::load);
         }
         return loaded;
     }
 
-    /** Loads them now, if they can be. Returns whether they are. */
+    /** Tries to load the library now, and returns whether it did. */
     static boolean load() {
         try {
             Provider found =
@@ -55,12 +55,12 @@ final class NativeChecks {
             loaded = new NativeChecks(found);
             return true;
         } catch (ReflectiveOperationException | GeneralSecurityException | LinkageError e) {
-            LOG.log(Level.DEBUG, "signatures are checked without native code: {0}", e.toString());
+            LOG.log(Level.DEBUG, "verifying signatures without native code: {0}", e.toString());
             return false;
         }
     }
 
-    /** Returns a public key in the form that {@link #isBy} takes. */
+    /** Converts a raw public key for {@link #isBy}. Returns null if it is invalid. */
     @Nullable
     PublicKey key(byte[] key) {
         byte[] encoded = Arrays.copyOf(PREFIX, PREFIX.length + key.length);
@@ -72,7 +72,7 @@ final class NativeChecks {
         }
     }
 
-    /** Returns whether a signature is genuine for sure. Other code has to decide on one that is not. */
+    /** Returns true if a signature is valid. False is not final: the caller must fall back to Bouncy Castle. */
     boolean isBy(PublicKey key, byte[] signature, int at, int length, byte[] message) {
         try {
             Signature check = Signature.getInstance("Ed25519", provider);

@@ -1,19 +1,19 @@
 package io.murmur.sidecar.security;
 
-/** The result of opening a datagram. */
+/** The result of decrypting a datagram. */
 public enum Opening {
-    /** The datagram is genuine and new. Only then is any of it parsed. */
+    /** Authentic and not a replay. Only such a datagram is parsed. */
     OPENED,
-    /** It is too short or too long, or its version does not exist. */
+    /** Too short, too long, or of an unknown version. */
     MALFORMED,
-    /** This agent refuses the version of its envelope. */
+    /** Of an envelope version that this agent rejects. */
     OTHER_VERSION,
-    /** It names another swarm. */
+    /** Tagged for another swarm. */
     OTHER_SWARM,
-    /** It names a key that is not in the keyring. */
+    /** Encrypted with a key that is not in the keyring. */
     OTHER_KEY,
-    /** It was changed on its way, or made without the key. */
+    /** Failed authentication: modified in transit, or created without the key. */
     FORGED,
-    /** It has arrived before, or is too old to tell. */
+    /** A duplicate, or older than the replay window. */
     REPLAYED
 }

@@ -13,15 +13,15 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent's identity: an Ed25519 key pair (RFC 8032). The agent's id is the start of the hash of the public key. A seal
- * contains the public key, so it proves by itself that the entry's owner made it.
+ * An agent's identity: an Ed25519 key pair (RFC 8032). The agent's id is a prefix of the public key's hash. A seal (an
+ * entry's signature) includes the public key, so it proves authorship without any other data.
  *
  * <pre>
  * seal   public key 32 bytes, signature of the content hash 64 bytes
  * </pre>
  */
 public final class OwnerKey implements Signer, OwnSignature {
-    /** Length of the secret that a key pair is derived from, in bytes. */
+    /** The length of the secret from which a key pair is derived. */
     public static final int SECRET_BYTES = Ed25519.SECRET_KEY_SIZE;
 
     static final int PUBLIC_BYTES = Ed25519.PUBLIC_KEY_SIZE;
@@ -38,13 +38,13 @@ public final class OwnerKey implements Signer, OwnSignature {
     }
 
     /**
-     * Returns the key pair for a secret.
+     * Derives the key pair from a secret.
      *
-     * @throws IllegalArgumentException unless it has {@link #SECRET_BYTES}
+     * @throws IllegalArgumentException if the secret's length is not {@link #SECRET_BYTES}
      */
     public static OwnerKey of(byte[] secret, Hasher hasher) {
         if (secret.length != SECRET_BYTES) {
-            throw new IllegalArgumentException("a secret of " + secret.length + " bytes");
+            throw new IllegalArgumentException("a secret has " + secret.length + " bytes, expected " + SECRET_BYTES);
         }
         return new OwnerKey(secret, hasher);
     }
@@ -55,33 +55,32 @@ public final class OwnerKey implements Signer, OwnSignature {
         return new OwnerKey(secret, hasher);
     }
 
-    /** Returns the id of the agent with a public key. */
+    /** Returns the agent id for a public key. */
     public static long idOf(Bytes publicKey) {
         return identityOf(publicKey.toArray(), 0, new Hasher()).prefix();
     }
 
-    /** Returns the agent with a public key, as keys name it that only some agents may write. */
+    /** Returns the identity under which owned keys list the agent with a public key as a writer. */
     public static Writer writerOf(Bytes publicKey) {
         return Writer.of(identityOf(publicKey.toArray(), 0, new Hasher()));
     }
 
-    /** Returns the identity of the agent with a public key. Its id is the start of that. */
+    /** Returns the identity hash of a public key. The agent id is its prefix. */
     static Hash identityOf(byte[] publicKey, int offset, Hasher hasher) {
         return hasher.hash(Domain.IDENTITY, publicKey, offset, PUBLIC_BYTES);
     }
 
-    /** Returns the agent that sealed an entry; null if it has no seal of this kind. It does not check the seal. */
+    /** Returns the signer that an entry's seal names, or null if it has no Ed25519 seal. Does not verify the seal. */
     public static @Nullable Writer sealerOf(Entry entry, Hasher hasher) {
         int length = entry.sealLength();
         return length == SEAL_BYTES || SharedSeal.isOne(length) ? Writer.of(identityOf(entry.seal(), 0, hasher)) : null;
     }
 
-    /** Returns the agent's id. */
     public long id() {
         return writer.id();
     }
 
-    /** Returns the agent as keys name it that only some agents may write. */
+    /** Returns the identity under which owned keys list this agent as a writer. */
     public Writer writer() {
         return writer;
     }

@@ -11,27 +11,27 @@ import java.util.Arrays;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a proof and its entry against a root. It trusts no agent, so it needs nothing else. */
+/** Verifies a Merkle proof and its entry against a root, offline and without trusting any agent. */
 public final class ProofCheck {
     private ProofCheck() {}
 
     /**
-     * The result, with words for people.
+     * The verdict, with a human-readable explanation.
      *
-     * @param holds whether the proof shows what was claimed
+     * @param holds whether the proof supports the claim
      */
     public record Finding(boolean holds, String words) {}
 
     /**
-     * Checks the claim that a key is present, deleted or absent.
+     * Verifies the claim that a key is present, deleted or absent.
      *
      * @param proof in Base64
-     * @param entry in Base64; null if the key is claimed to be absent
-     * @param root of a state or of the swarm, whichever the proof is for
+     * @param entry in Base64, or null if the key is claimed to be absent
+     * @param root the root of an agent's state or of the swarm, whichever the proof is for
      */
     public static Finding check(Scope scope, byte[] key, String proof, @Nullable String entry, Hash root) {
         Hasher hasher = new Hasher();
-        Hash place = scope.place(key, hasher);
+        Hash keyHash = scope.keyHash(key, hasher);
         byte[] proofBytes;
         byte[] entryBytes;
         try {
@@ -43,7 +43,7 @@ public final class ProofCheck {
         if (!(Proof.decode(proofBytes, 0, proofBytes.length) instanceof Proof.Decoding.Decoded(Proof decoded))) {
             return new Finding(false, "NOT PROVED: the proof is malformed");
         }
-        return switch (decoded.verify(root, place, hasher)) {
+        return switch (decoded.verify(root, keyHash, hasher)) {
             case Proof.Verdict.Invalid invalid -> new Finding(false, "NOT PROVED: the proof does not lead to the root");
             case Proof.Verdict.Absent absent ->
                 entry == null
@@ -53,7 +53,7 @@ public final class ProofCheck {
         };
     }
 
-    /** Checks the same for a key that is a text. */
+    /** Verifies the same claim for a UTF-8 key. */
     public static Finding check(Scope scope, String key, String proof, @Nullable String entry, Hash root) {
         return check(scope, key.getBytes(StandardCharsets.UTF_8), proof, entry, root);
     }

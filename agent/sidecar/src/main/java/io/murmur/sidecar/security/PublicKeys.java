@@ -9,55 +9,56 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks Ed25519 signatures. It keeps the keys as points: a few sign nearly everything, and to read one is a tenth of a check.
+ * Verifies Ed25519 signatures. Decoded keys are cached, because a few keys sign nearly everything and decoding one
+ * costs a tenth of a verification.
  *
- * <p>An agent that checks many has {@link NativeChecks} look first. All agents must judge a signature alike, or their states would
- * differ for ever. So Bouncy Castle has the last word on what native code refuses: of odd signatures, which only a liar makes, it
- * accepts some more.
+ * <p>A busy agent tries {@link NativeChecks} first. All agents must reach the same verdict, or their states would
+ * diverge permanently. Bouncy Castle therefore rechecks whatever the native code rejects: it accepts a few more of the
+ * edge-case signatures that only a Byzantine agent creates.
  */
 final class PublicKeys {
-    private static final int KNOWN_MAX = 4_096;
+    private static final int CACHED_MAX = 4_096;
 
-    private final Cache<Bytes, Known> known =
-            Caffeine.newBuilder().maximumSize(KNOWN_MAX).executor(Runnable::run).build();
-
-    /**
-     * A key as each library reads it.
-     *
-     * @param forNative null if native code does not read it, or was not loaded
-     * @param isWhole whether native code was loaded when the key was read
-     */
-    private record Known(PublicPoint point, @Nullable PublicKey forNative, boolean isWhole) {}
+    private final Cache<Bytes, DecodedKey> cache =
+            Caffeine.newBuilder().maximumSize(CACHED_MAX).executor(Runnable::run).build();
 
     /**
-     * Returns whether the owner of a key signed a message.
+     * A key as decoded by each library.
      *
-     * @param at where the signature is in {@code signature}
+     * @param forNative null if the native code rejected the key or was not loaded
+     * @param nativeTried whether the native code was loaded when the key was decoded
      */
-    boolean isBy(Bytes key, byte[] signature, int at, byte[] message) {
-        NativeChecks quick = NativeChecks.ifWorthwhile();
-        Known signer = known(key, quick);
+    private record DecodedKey(PublicPoint point, @Nullable PublicKey forNative, boolean nativeTried) {}
+
+    /**
+     * Returns whether a key's owner signed a message.
+     *
+     * @param offset the signature's offset in {@code signature}
+     */
+    boolean isBy(Bytes key, byte[] signature, int offset, byte[] message) {
+        NativeChecks nativeVerifier = NativeChecks.ifWorthwhile();
+        DecodedKey signer = decode(key, nativeVerifier);
         if (signer == null) {
             return false;
         }
         PublicKey forNative = signer.forNative();
-        return (quick != null
+        return (nativeVerifier != null
                         && forNative != null
-                        && quick.isBy(forNative, signature, at, Ed25519.SIGNATURE_SIZE, message))
-                || Ed25519.verify(signature, at, signer.point(), message, 0, message.length);
+                        && nativeVerifier.isBy(forNative, signature, offset, Ed25519.SIGNATURE_SIZE, message))
+                || Ed25519.verify(signature, offset, signer.point(), message, 0, message.length);
     }
 
-    private @Nullable Known known(Bytes key, @Nullable NativeChecks quick) {
-        Known found = known.getIfPresent(key);
-        if (found != null && (quick == null || found.isWhole())) {
-            return found;
+    private @Nullable DecodedKey decode(Bytes key, @Nullable NativeChecks nativeVerifier) {
+        DecodedKey cached = cache.getIfPresent(key);
+        if (cached != null && (nativeVerifier == null || cached.nativeTried())) {
+            return cached;
         }
-        PublicPoint point = found == null ? Ed25519.validatePublicKeyPartialExport(key.toArray(), 0) : found.point();
+        PublicPoint point = cached == null ? Ed25519.validatePublicKeyPartialExport(key.toArray(), 0) : cached.point();
         if (point == null) {
             return null;
         }
-        Known read = new Known(point, quick == null ? null : quick.key(key.toArray()), quick != null);
-        known.put(key, read);
-        return read;
+        DecodedKey decoded = new DecodedKey(point, nativeVerifier == null ? null : nativeVerifier.key(key.toArray()), nativeVerifier != null);
+        cache.put(key, decoded);
+        return decoded;
     }
 }

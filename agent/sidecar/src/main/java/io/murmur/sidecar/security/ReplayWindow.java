@@ -1,17 +1,16 @@
 package io.murmur.sidecar.security;
 
 /**
- * Remembers which datagrams of a sender have arrived: the highest counter, and a bit for each of the {@value #WIDTH} counters
- * up to it (RFC 4303, section 3.4.3). An older counter is treated as seen.
+ * The anti-replay window of one sender (RFC 4303, section 3.4.3): the highest counter received, and one bit for each of
+ * the {@value #WIDTH} counters up to it. Older counters count as seen.
  */
 final class ReplayWindow {
-    /** Counters that the window remembers. */
     static final int WIDTH = 1_024;
 
     private final long[] seen = new long[WIDTH / Long.SIZE];
     private long highest = -1;
 
-    /** Returns whether a counter is new. The counter must not be negative. */
+    /** Returns whether a counter, which must not be negative, is new. */
     boolean admits(long counter) {
         if (counter > highest) {
             return true;

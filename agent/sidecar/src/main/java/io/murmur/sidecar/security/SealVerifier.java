@@ -11,8 +11,8 @@ import io.murmur.protocol.wire.Bytes;
 import java.util.Arrays;
 
 /**
- * Checks seals of {@link OwnerKey}. Genuine seals are remembered, each with the hash of its content, so that each is checked
- * once. Another seal of the same content is checked again.
+ * Verifies the seals of {@link OwnerKey}. Valid seals are cached by content hash, so each is verified once. A different
+ * seal for the same content is verified again.
  */
 public final class SealVerifier implements Verifier {
     private final Hasher hasher;
@@ -21,10 +21,10 @@ public final class SealVerifier implements Verifier {
     private final PublicKeys keys = new PublicKeys();
 
     /**
-     * Begins without any remembered seal.
+     * Creates a verifier with an empty cache.
      *
-     * @param hasher the hasher of the loop that uses this
-     * @param verifiedMax the most seals that are remembered
+     * @param hasher the hasher of the calling event loop
+     * @param verifiedMax the capacity of the cache
      */
     public SealVerifier(Hasher hasher, int verifiedMax) {
         this.hasher = hasher;
@@ -42,13 +42,12 @@ public final class SealVerifier implements Verifier {
             return false;
         }
         byte[] seal = entry.seal();
-        byte[] known = verified.getIfPresent(entry.contentHash());
-        if (known != null && Arrays.equals(known, seal)) {
+        byte[] cached = verified.getIfPresent(entry.contentHash());
+        if (cached != null && Arrays.equals(cached, seal)) {
             return true;
         }
         Hash identity = OwnerKey.identityOf(seal, 0, hasher);
-        // an id has only 64 bits, so that another key pair with the same id can be found; a key names more of its
-        // writers
+        // a 64-bit id is short enough to collide on purpose, so owned keys list more bits of their writers' identities
         if (identity.prefix() != entry.owner() || !OwnedName.admits(entry.keyBytes(), identity)) {
             return false;
         }
@@ -59,10 +58,13 @@ public final class SealVerifier implements Verifier {
         return isSigned(entry.contentHash(), seal);
     }
 
-    /** Returns whether the key that a seal begins with has signed a hash. What is signed for several entries is checked once. */
+    /**
+     * Returns whether the public key at the start of a seal has signed a hash. A shared signature is verified only
+     * once.
+     */
     private boolean isSigned(Hash hash, byte[] seal) {
-        byte[] known = verified.getIfPresent(hash);
-        if (known != null && Arrays.equals(known, seal)) {
+        byte[] cached = verified.getIfPresent(hash);
+        if (cached != null && Arrays.equals(cached, seal)) {
             return true;
         }
         hash.write(message, 0);

@@ -9,9 +9,9 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** A file with a secret key. */
+/** Checks the permissions of a file that contains a secret key. */
 public final class SecretFile {
-    private static final Set<PosixFilePermission> OPEN = EnumSet.of(
+    private static final Set<PosixFilePermission> FORBIDDEN = EnumSet.of(
             PosixFilePermission.GROUP_WRITE,
             PosixFilePermission.OTHERS_READ,
             PosixFilePermission.OTHERS_WRITE,
@@ -20,22 +20,22 @@ public final class SecretFile {
     private SecretFile() {}
 
     /**
-     * Says what is wrong if other users may read or write the file; empty if they may not. Its group may read it, so that agents
-     * of other users can share it. A file on a read-only file system is accepted, because Kubernetes and Docker mount secrets
-     * that way: only the container sees it, and nobody could change its permissions there.
+     * Returns an error message if other users can read or write the file, or else an empty string. Group read access is
+     * allowed, so that agents of different users can share it. So is any file on a read-only file system: Kubernetes
+     * and Docker mount secrets that way, visible only to the container and with permissions that cannot be changed.
      */
     public static String flaw(Path file) throws IOException {
         if (!file.getFileSystem().supportedFileAttributeViews().contains("posix") || isReadOnly(file)) {
             return "";
         }
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-        return Collections.disjoint(permissions, OPEN)
+        return Collections.disjoint(permissions, FORBIDDEN)
                 ? ""
                 : file + " is open to others (" + PosixFilePermissions.toString(permissions)
-                        + "); mend it by: chmod 600 " + quoted(file);
+                        + "); fix it with: chmod 600 " + quoted(file);
     }
 
-    /** In a changed root the JDK does not find the file system of a file. Then its permissions count, as anywhere. */
+    /** In a chroot the JDK cannot find a file's file system. The permissions are then checked as usual. */
     private static boolean isReadOnly(Path file) {
         try {
             return Files.getFileStore(file.toRealPath()).isReadOnly();

@@ -8,9 +8,9 @@ import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Derives the keys of sessions from one key of the swarm, by HKDF with SHA-256 (RFC 5869). The extract step runs once, with the
- * swarm's name. The expand step runs for each session's salt, and costs one HMAC. A forged datagram of an unknown session costs
- * no more than that and one attempt to open it.
+ * Derives session keys from one swarm key by HKDF-SHA-256 (RFC 5869). The extract step runs once, with the swarm's
+ * name. The expand step runs for each session's salt and costs one HMAC, so a forged datagram of an unknown session
+ * costs only that and one failed decryption.
  */
 final class SessionKeys {
     static final int SALT_BYTES = 16;
@@ -22,7 +22,7 @@ final class SessionKeys {
         this("murmur envelope 2 ", swarmKey, swarm);
     }
 
-    /** @param use what the keys are for; keys for one use tell nothing about those for another */
+    /** @param use a domain separator: keys for one use reveal nothing about those for another */
     SessionKeys(String use, SecretKeySpec swarmKey, String swarm) {
         byte[] purpose = (use + swarm).getBytes(StandardCharsets.UTF_8);
         try {
@@ -38,10 +38,10 @@ final class SessionKeys {
         }
     }
 
-    /** Returns the key of the session whose salt is at {@code saltAt}. */
+    /** Returns the key of the session whose salt is at offset {@code saltAt}. */
     SecretKeySpec derive(byte[] bytes, int saltAt) {
         expansion.update(bytes, saltAt, SALT_BYTES);
-        // the number of the first block of output, which is as long as a key
+        // HKDF's block counter; one block is as long as a key
         expansion.update((byte) 1);
         return new SecretKeySpec(expansion.doFinal(), "AES");
     }

@@ -8,17 +8,17 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Version 1 of the envelope, for agents that know no other. It seals with the swarm's key itself, and the nonce consists of
- * session and counter.
+ * Envelope version 1, for agents of release 0.1. It encrypts with the swarm key itself, and the nonce is the session
+ * followed by the counter.
  *
  * <pre>
  *  5  session    8 bytes   random
  * 13  counter    4 bytes   counts the session's datagrams
- * 17  the sealed datagram, then 16 bytes of authentication tag
+ * 17  the encrypted datagram, then 16 bytes of authentication tag
  * </pre>
  *
- * The header and the swarm's name are associated data. A counter begins anywhere, not at 0: so two short sessions that
- * drew the same 64 bits seldom meet in a nonce.
+ * <p>The header and the swarm's name are associated data. The counter starts at a random value, so two short sessions
+ * that drew the same 64 bits rarely share a nonce.
  */
 final class VersionOne {
     static final int HEADER_BYTES = 17;
@@ -28,8 +28,8 @@ final class VersionOne {
 
     private final SecureRandom random;
     private final byte[] swarm;
-    private final Cipher sealing = Gcm.cipher();
-    private final Cipher opening = Gcm.cipher();
+    private final Cipher encryptor = Gcm.cipher();
+    private final Cipher decryptor = Gcm.cipher();
     private final byte[] nonce = new byte[Gcm.NONCE_BYTES];
     private final Map<Long, ReplayWindow> windows;
     private long session;
@@ -41,7 +41,7 @@ final class VersionOne {
         this.random = random;
     }
 
-    /** Seals a datagram. The first five bytes of the header are already there. */
+    /** Encrypts a datagram. The caller has written the first five bytes of the header. */
     int seal(Keyring.Key key, byte[] bytes, int offset, int length, byte[] into) throws GeneralSecurityException {
         if (counter > Gcm.COUNTER_MAX) {
             session = random.nextLong();
@@ -49,11 +49,11 @@ final class VersionOne {
         }
         Gcm.LONGS.set(into, SESSION_AT, session);
         Gcm.INTS.set(into, COUNTER_AT, (int) counter++);
-        init(sealing, Cipher.ENCRYPT_MODE, key, into, 0);
-        return HEADER_BYTES + sealing.doFinal(bytes, offset, length, into, HEADER_BYTES);
+        init(encryptor, Cipher.ENCRYPT_MODE, key, into, 0);
+        return HEADER_BYTES + encryptor.doFinal(bytes, offset, length, into, HEADER_BYTES);
     }
 
-    /** Opens a datagram of at least {@link #OVERHEAD_BYTES} into {@code plain}, from {@code plainAt} on. */
+    /** Decrypts a datagram of at least {@link #OVERHEAD_BYTES} into {@code plain} at offset {@code plainAt}. */
     Opening open(Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain, int plainAt)
             throws GeneralSecurityException {
         long sender = (long) Gcm.LONGS.get(bytes, offset + SESSION_AT);
@@ -63,8 +63,8 @@ final class VersionOne {
             return Opening.REPLAYED;
         }
         try {
-            init(opening, Cipher.DECRYPT_MODE, key, bytes, offset);
-            opening.doFinal(bytes, offset + HEADER_BYTES, length - HEADER_BYTES, plain, plainAt);
+            init(decryptor, Cipher.DECRYPT_MODE, key, bytes, offset);
+            decryptor.doFinal(bytes, offset + HEADER_BYTES, length - HEADER_BYTES, plain, plainAt);
         } catch (AEADBadTagException e) {
             return Opening.FORGED;
         }

@@ -12,17 +12,17 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Version 2 of the envelope. Each session has its own key, derived from the swarm's key and a random salt. The nonce is the
+ * Envelope version 2. Each session has its own key, derived from the swarm key and a random salt. The nonce is the
  * counter.
  *
  * <pre>
  *  5  salt       16 bytes   random
  * 21  counter     4 bytes   counts the session's datagrams
- * 25  sealed: the stamp, 8 bytes, and the datagram; then 16 bytes of authentication tag
+ * 25  encrypted: the stamp (8 bytes) and the datagram; then 16 bytes of authentication tag
  * </pre>
  *
- * There is no associated data: the salt, the key's number and the swarm's name lead to the key, and the counter is the
- * nonce, so no bit of the header can be changed unnoticed.
+ * <p>There is no associated data. The salt, key id and swarm name determine the key, and the counter is the nonce, so
+ * any change to the header is detected.
  */
 final class VersionTwo {
     static final int HEADER_BYTES = 25;
@@ -30,14 +30,14 @@ final class VersionTwo {
     static final int OVERHEAD_BYTES = HEADER_BYTES + STAMP_BYTES + Gcm.TAG_BYTES;
     private static final int SALT_AT = 5;
     private static final int COUNTER_AT = 21;
-    /** The number of ciphers that keep their key, which makes them cheaper to use again. A power of two. */
+    /** The number of cached ciphers, a power of two. Reinitialising a cipher is cheaper when its key is unchanged. */
     private static final int CIPHERS = 512;
 
     private final SecureRandom random;
     private final IdentityHashMap<Keyring.Key, SessionKeys> derivations = new IdentityHashMap<>();
     private final Map<Sender, Session> sessions;
-    private final Cipher sealing = Gcm.cipher();
-    private final @Nullable Cipher[] openings = new Cipher[CIPHERS];
+    private final Cipher encryptor = Gcm.cipher();
+    private final @Nullable Cipher[] decryptors = new Cipher[CIPHERS];
     private final byte[] nonce = new byte[Gcm.NONCE_BYTES];
     private final IdentityHashMap<Keyring.Key, OwnSession> own = new IdentityHashMap<>();
 
@@ -45,7 +45,7 @@ final class VersionTwo {
 
     private record Session(SecretKeySpec key, ReplayWindow window) {}
 
-    /** What this agent seals under one key of the swarm. */
+    /** This agent's sending session under one swarm key. */
     private static final class OwnSession {
         private final byte[] salt = new byte[SessionKeys.SALT_BYTES];
         private @Nullable SecretKeySpec key;
@@ -58,7 +58,7 @@ final class VersionTwo {
         keyring(keyring);
     }
 
-    /** Takes other keys, and begins a new session with each of them. */
+    /** Switches to another keyring, and starts a new session under each of its keys. */
     final void keyring(Keyring keyring) {
         derivations.clear();
         keyring.keys().forEach(key -> derivations.put(key, new SessionKeys(key.secret(), keyring.swarm())));
@@ -66,23 +66,23 @@ final class VersionTwo {
         keyring.keys().forEach(key -> own.put(key, new OwnSession()));
     }
 
-    /** Seals a stamp and the datagram after it. The first five bytes of the header are already there. */
+    /** Encrypts a stamp and the datagram after it. The caller has written the first five bytes of the header. */
     int seal(Keyring.Key key, byte[] bytes, int offset, int length, byte[] into) throws GeneralSecurityException {
         OwnSession session = Objects.requireNonNull(own.get(key));
-        SecretKeySpec sealingKey = session.key;
-        if (session.counter > Gcm.COUNTER_MAX || sealingKey == null) {
+        SecretKeySpec sessionKey = session.key;
+        if (session.counter > Gcm.COUNTER_MAX || sessionKey == null) {
             random.nextBytes(session.salt);
-            sealingKey = derivation(key).derive(session.salt, 0);
-            session.key = sealingKey;
+            sessionKey = derivation(key).derive(session.salt, 0);
+            session.key = sessionKey;
             session.counter = 0;
         }
         System.arraycopy(session.salt, 0, into, SALT_AT, session.salt.length);
         Gcm.INTS.set(into, COUNTER_AT, (int) session.counter++);
-        init(sealing, Cipher.ENCRYPT_MODE, sealingKey, into, 0);
-        return HEADER_BYTES + sealing.doFinal(bytes, offset, length, into, HEADER_BYTES);
+        init(encryptor, Cipher.ENCRYPT_MODE, sessionKey, into, 0);
+        return HEADER_BYTES + encryptor.doFinal(bytes, offset, length, into, HEADER_BYTES);
     }
 
-    /** Opens a datagram of at least {@link #OVERHEAD_BYTES}. Afterwards {@code plain} holds the stamp and the datagram. */
+    /** Decrypts a datagram of at least {@link #OVERHEAD_BYTES} into {@code plain}, stamp first. */
     Opening open(Keyring.Key key, byte[] bytes, int offset, int length, byte[] plain) throws GeneralSecurityException {
         long saltLow = (long) Gcm.LONGS.get(bytes, offset + SALT_AT + 8);
         Sender sender = new Sender(key.id(), (long) Gcm.LONGS.get(bytes, offset + SALT_AT), saltLow);
@@ -94,10 +94,10 @@ final class VersionTwo {
         } else if (!session.window.admits(count)) {
             return Opening.REPLAYED;
         }
-        Cipher opening = opening((int) saltLow & (CIPHERS - 1));
+        Cipher decryptor = decryptor((int) saltLow & (CIPHERS - 1));
         try {
-            init(opening, Cipher.DECRYPT_MODE, session.key, bytes, offset);
-            opening.doFinal(bytes, offset + HEADER_BYTES, length - HEADER_BYTES, plain, 0);
+            init(decryptor, Cipher.DECRYPT_MODE, session.key, bytes, offset);
+            decryptor.doFinal(bytes, offset + HEADER_BYTES, length - HEADER_BYTES, plain, 0);
         } catch (AEADBadTagException e) {
             return Opening.FORGED;
         }
@@ -118,11 +118,11 @@ final class VersionTwo {
         return Objects.requireNonNull(derivations.get(key));
     }
 
-    private Cipher opening(int place) {
-        Cipher cipher = openings[place];
+    private Cipher decryptor(int slot) {
+        Cipher cipher = decryptors[slot];
         if (cipher == null) {
             cipher = Gcm.cipher();
-            openings[place] = cipher;
+            decryptors[slot] = cipher;
         }
         return cipher;
     }

@@ -8,15 +8,15 @@ import io.murmur.protocol.wire.Bytes;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
- * Checks what voters and the authority signed with Ed25519. The signatures that were found genuine last are remembered: a vote
- * comes again in a certificate.
+ * Verifies the Ed25519 signatures of voters and the authority. Valid ones are cached, because each vote arrives again
+ * in a certificate.
  */
 public final class VoteSignatures implements SignatureCheck {
-    /** The votes of some blocks with 100 voters; each takes about 400 bytes. */
-    private static final int GENUINE_MAX = 2_048;
+    /** Enough for the votes on several blocks with 100 voters. Each takes about 400 bytes. */
+    private static final int VERIFIED_MAX = 2_048;
 
-    private final Cache<Signed, Boolean> genuine = Caffeine.newBuilder()
-            .maximumSize(GENUINE_MAX)
+    private final Cache<Signed, Boolean> verified = Caffeine.newBuilder()
+            .maximumSize(VERIFIED_MAX)
             .executor(Runnable::run)
             .build();
 
@@ -30,15 +30,15 @@ public final class VoteSignatures implements SignatureCheck {
             return false;
         }
         Signed signed = new Signed(publicKey, subject, signature);
-        if (genuine.getIfPresent(signed) != null) {
+        if (verified.getIfPresent(signed) != null) {
             return true;
         }
         byte[] message = new byte[Hash.BYTES];
         subject.write(message, 0);
-        boolean isGenuine = keys.isBy(publicKey, signature.toArray(), 0, message);
-        if (isGenuine) {
-            genuine.put(signed, true);
+        boolean valid = keys.isBy(publicKey, signature.toArray(), 0, message);
+        if (valid) {
+            verified.put(signed, true);
         }
-        return isGenuine;
+        return valid;
     }
 }

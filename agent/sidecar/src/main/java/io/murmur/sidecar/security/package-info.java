@@ -1,7 +1,7 @@
 /**
- * Keys and signatures. {@link io.murmur.sidecar.security.Envelope} seals every datagram with a key of the swarm's
- * {@link io.murmur.sidecar.security.Keyring}, so that only members can read or write one.
- * {@link io.murmur.sidecar.security.OwnerKey} signs an agent's entries, so that no member can write in another one's name.
+ * Encryption, keys and signatures. {@link io.murmur.sidecar.security.Envelope} encrypts every datagram with a key from
+ * the swarm's {@link io.murmur.sidecar.security.Keyring}, so only members can read or send one.
+ * {@link io.murmur.sidecar.security.OwnerKey} signs an agent's entries, so no member can write in another's name.
  */
 @NullMarked
 package io.murmur.sidecar.security;

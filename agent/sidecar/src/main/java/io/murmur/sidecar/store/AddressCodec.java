@@ -11,7 +11,7 @@ final class AddressCodec {
         return new RecordWriter().u64(address.high()).u64(address.low()).u16(address.port()).toArray();
     }
 
-    /** Decodes an address. Bytes of another length give an address that leads nowhere. */
+    /** Decodes an address. Input of the wrong length yields the unspecified address with port 0. */
     static Address read(byte[] bytes) {
         RecordReader in = new RecordReader(Bytes.of(bytes));
 Address address = new Address(in.u64(), in.u64(), in.u16());

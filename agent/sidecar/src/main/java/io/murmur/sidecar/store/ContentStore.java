@@ -14,41 +14,37 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Long values by their hashes: those that this agent's application wrote, and those that were fetched from other agents. Their
- * size is limited. A sweep removes the ones that no entry refers to. For any thread.
+ * A size-bounded, content-addressed store of large values, both written locally and fetched from other agents. A sweep
+ * removes those that no entry refers to. Thread-safe.
  */
 public final class ContentStore {
     private final long bytesMax;
-    private final Map<Hash, Bytes> held = new HashMap<>();
+    private final Map<Hash, Bytes> values = new HashMap<>();
 
-    /** Counts for each value the callers that need it although no entry may refer to it yet. */
+    /** Reference counts of the values that callers need although no entry may refer to them yet. */
     private final Map<Hash, Integer> claims = new HashMap<>();
 
-    /** The values that the current sweep may remove. A value that was stored or claimed since it began is not among them. */
-    private Set<Hash> old = new HashSet<>();
+    /** The values that the current sweep may remove. Storing or claiming a value takes it out of this set. */
+    private Set<Hash> candidates = new HashSet<>();
 
     private long bytes;
 
     private final Object sweeping = new Object();
     private final AtomicLong sweeps = new AtomicLong();
 
-    /**
-     * Begins empty.
-     *
-     * @param bytesMax the most bytes of all values together
-     */
+    /** @param bytesMax the maximum total size of all values */
     ContentStore(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
     public synchronized @Nullable Bytes get(Hash content) {
-        return held.get(content);
+        return values.get(content);
     }
 
-    /** Stores a value. Returns false if there is no room. */
+    /** Stores a value. Returns false if it does not fit. */
     public synchronized boolean keep(Hash content, Bytes value) {
-        old.remove(content);
-        if (!held.containsKey(content) && !hasRoom(value.length())) {
+        candidates.remove(content);
+        if (!values.containsKey(content) && !hasRoom(value.length())) {
             return false;
         }
         restore(content, value);
@@ -59,17 +55,17 @@ public final class ContentStore {
         return bytes + length <= bytesMax;
     }
 
-    /** Stores a value from the agent's earlier run, even if there is no room for it now. */
+    /** Stores a value from the previous run, even if it exceeds the size limit. */
     synchronized void restore(Hash content, Bytes value) {
-        bytes += held.put(content, value) == null ? value.length() : 0;
+        bytes += values.put(content, value) == null ? value.length() : 0;
     }
 
     /**
-     * Protects a value from sweeps until it is released as often as claimed. A caller claims a value before it writes the
-     * entry, or while it reads the value.
+     * Protects a value from sweeps until the matching {@link #release}. Callers claim a value before they write its
+     * entry, and while they read it.
      */
     public synchronized void claim(Hash content) {
-        old.remove(content);
+        candidates.remove(content);
         claims.merge(content, 1, Integer::sum);
     }
 
@@ -77,25 +73,26 @@ public final class ContentStore {
         claims.computeIfPresent(content, (claimed, times) -> times == 1 ? null : times - 1);
     }
 
-    /** Returns the hashes of all values. */
+    /** Returns a copy of the set of stored hashes. */
     synchronized Set<Hash> hashes() {
-        return new HashSet<>(held.keySet());
+        return new HashSet<>(values.keySet());
     }
 
     /**
-     * Removes the values that no caller claims and no entry refers to. Callers that wait for the same sweep share it.
+     * Removes the values that are neither claimed nor referenced by an entry. Callers that are waiting together share
+     * one sweep.
      *
-     * @param now returns the states that the agent holds
+     * @param states supplies the agent's current states
      */
-    public void sweep(Supplier<List<State>> now) {
-        long asked = sweeps.get();
+    public void sweep(Supplier<List<State>> states) {
+        long seen = sweeps.get();
         synchronized (sweeping) {
-            if (sweeps.get() > asked) {
-                return; // another sweep has begun since this one was asked for
+            if (sweeps.get() > seen) {
+                return; // another sweep has started since this call
             }
             sweeps.incrementAndGet();
-            Set<Hash> unused = begin();
-            for (State state : now.get()) {
+            Set<Hash> unused = markCandidates();
+            for (State state : states.get()) {
                 state.trie().forEach(entry -> {
                     if (entry.kind() == Kind.REFERENCE) {
                         unused.remove(entry.reference());
@@ -107,21 +104,21 @@ public final class ContentStore {
     }
 
     /**
-     * Notes the values that are there before the agent's entries are read. A value that comes later belongs to an entry that
-     * comes later.
+     * Marks the candidates before the entries are read. A value stored later may belong to an entry that this sweep
+     * misses.
      */
-    private synchronized Set<Hash> begin() {
-        old = hashes();
-        old.removeAll(claims.keySet());
-        return new HashSet<>(old);
+    private synchronized Set<Hash> markCandidates() {
+        candidates = hashes();
+        candidates.removeAll(claims.keySet());
+        return new HashSet<>(candidates);
     }
 
     private synchronized void drop(Set<Hash> unused) {
-        old.retainAll(unused);
-        for (Hash content : old) {
-            Bytes value = held.remove(content);
+        candidates.retainAll(unused);
+        for (Hash content : candidates) {
+            Bytes value = values.remove(content);
             bytes -= value == null ? 0 : value.length();
         }
-        old.clear();
+        candidates.clear();
     }
 }

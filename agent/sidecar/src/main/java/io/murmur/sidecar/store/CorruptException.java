@@ -1,6 +1,6 @@
 package io.murmur.sidecar.store;
 
-/** The agent's file holds data that this program cannot have written. */
+/** Thrown when the store's file contains data that this program cannot have written. */
 final class CorruptException extends Exception {
     CorruptException(String message) {
         super(message);

@@ -15,41 +15,40 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An agent's data directory. It holds the store's file and a note of the last version of that file that was surely on the disk.
- * A truncated file looks like an older version of itself, and only the note reveals that.
+ * An agent's data directory. It contains the store's file, and a version file with the store's last synced version. A
+ * truncated store opens as an older version of itself, which only the version file reveals.
  *
- * @param path the directory
- * @param scheme goes before file names that are given to H2, which picks its file system by it
+ * @param scheme the prefix of file names passed to H2, which selects its file system
  */
 record DataDirectory(Path path, String scheme) {
     private static final String FILE = "agent.mv";
-    private static final String NOTE = "agent.version";
+    private static final String VERSION_FILE = "agent.version";
     private static final int HEADER_BYTES = 4_096;
-    private static final Pattern CLOSED = Pattern.compile("\\A[^\n]*\\bclean:1,[^\n]*\\bversion:([0-9a-f]{1,15})\\b");
+    private static final Pattern CLEAN_HEADER = Pattern.compile("\\A[^\n]*\\bclean:1,[^\n]*\\bversion:([0-9a-f]{1,15})\\b");
 
     Path file() {
         return path.resolve(FILE);
     }
 
-    /** Returns the name under which a new file is prepared, so that a crash never leaves half a file under the final name. */
+    /** Returns the temporary name of a new file, so that a crash never leaves a partial file under the final name. */
     Path draft() {
         return path.resolve(FILE + ".new");
     }
 
-    /** Returns the name for a file that cannot be read any more. */
+    /** Returns the name to which an unreadable file is moved. */
     Path damaged() {
         return path.resolve(FILE + ".damaged");
     }
 
-    Path note() {
-        return path.resolve(NOTE);
+    Path versionFile() {
+        return path.resolve(VERSION_FILE);
     }
 
     String name(Path file) {
         return scheme + file;
     }
 
-    /** Creates an empty file that only its owner may read, because it will hold a secret. */
+    /** Creates an empty file that only its owner can read, because it will contain a secret. */
     static void touch(Path file) throws IOException {
         Files.deleteIfExists(file);
         Files.createFile(file);
@@ -62,14 +61,14 @@ record DataDirectory(Path path, String scheme) {
         }
     }
 
-    /** Gives the prepared file its final name. */
+    /** Atomically renames the temporary file to its final name. */
     void publish() throws IOException {
-        Files.deleteIfExists(note());
+        Files.deleteIfExists(versionFile());
         Files.move(draft(), file(), StandardCopyOption.ATOMIC_MOVE);
         sync();
     }
 
-    /** Syncs the directory, because a new file may otherwise be missing after a power cut. Some systems cannot do this. */
+    /** Syncs the directory, or a new file might be missing after a power failure. Not every system supports this. */
     private void sync() {
         try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
             directory.force(true);
@@ -78,30 +77,32 @@ record DataDirectory(Path path, String scheme) {
         }
     }
 
-    /** Notes that this version of the file is on the disk. If that fails, the older note still holds. */
-    void note(long version) {
+    /**
+     * Records that this version is on disk. Failure is harmless, because the previous record is still a lower bound.
+     */
+    void recordVersion(long version) {
         ByteBuffer text = StandardCharsets.US_ASCII.encode("%019d\n".formatted(version));
-        try (FileChannel note = FileChannel.open(note(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            note.write(text, 0);
+        try (FileChannel channel = FileChannel.open(versionFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            channel.write(text, 0);
         } catch (IOException unimportant) {
             return;
         }
     }
 
-    /** Returns the lowest version that the file must have. Returns 0 if that is not known. */
+    /** Returns the minimum version that the file must have, or 0 if unknown. */
     long noted() {
         try {
             return Long.parseLong(
-                    Files.readString(note(), StandardCharsets.US_ASCII).strip());
+                    Files.readString(versionFile(), StandardCharsets.US_ASCII).strip());
         } catch (IOException | NumberFormatException none) {
-            return closed();
+            return headerVersion();
         }
     }
 
-    /** Reads the version from the header of a file that was closed properly. */
-    private long closed() {
+    /** Reads the version from the header of a cleanly closed file. */
+    private long headerVersion() {
         try (InputStream file = Files.newInputStream(file())) {
-            Matcher header = CLOSED.matcher(new String(file.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1));
+            Matcher header = CLEAN_HEADER.matcher(new String(file.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1));
             return header.find() ? Long.parseLong(header.group(1), 16) : 0;
         } catch (IOException | NumberFormatException unreadable) {
             return 0;

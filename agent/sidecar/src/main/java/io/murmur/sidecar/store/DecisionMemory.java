@@ -9,37 +9,40 @@ import org.h2.mvstore.MVMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent must not forget of decisions. All of it is in memory. Only what changed is written to the file, since thousands
- * of closed questions are remembered.
+ * The agent's durable voting state. All of it is in memory, and only changes are written to the file, because it
+ * includes thousands of closed questions.
  */
 final class DecisionMemory implements DecisionStore {
-    /** Null if the process is the memory. */
-    private final @Nullable Runnable saving;
+    /** Null if there is no disk. */
+    private final @Nullable Runnable save;
 
     // guarded by this
     private final Map<String, byte[]> kept;
     private Map<String, byte[]> changed = new HashMap<>();
-    /** The change that a failed {@link #keep} waits for, by name. Its retry must not wait for later changes of others. */
+    /**
+     * By name, the change that a failed {@link #keep} is waiting for. Its retry must not wait for later, unrelated
+     * changes.
+     */
     private final Map<String, Long> awaited = new HashMap<>();
 
     private long changes;
     private long written;
-    private long safe;
+    private long durable;
 
     /**
-     * The memory of an agent.
+     * Creates the state of one run.
      *
-     * @param before what was kept in its life before
-     * @param saving has the changes saved, and waits a little for that
+     * @param restored the records of the previous run
+     * @param save requests a save and waits briefly for it
      */
-    DecisionMemory(Map<String, byte[]> before, @Nullable Runnable saving) {
-        this.kept = new HashMap<>(before);
-        this.saving = saving;
+    DecisionMemory(Map<String, byte[]> restored, @Nullable Runnable save) {
+        this.kept = new HashMap<>(restored);
+        this.save = save;
     }
 
     
 
-    /** The memory of an agent that forgets everything when its process ends: its next life is another agent. */
+    /** Returns a store without a disk. That is safe for an agent that gets a new identity on every start. */
     static DecisionMemory forOneLife() {
         return new DecisionMemory(Map.of(), null);
     }
@@ -54,19 +57,19 @@ final class DecisionMemory implements DecisionStore {
     @Override
     public boolean keep(Map<String, Bytes> wanted) {
         long change = change(wanted);
-        if (saving == null || isSafe(change)) {
+        if (save == null || isDurable(change)) {
             return true;
         }
-        saving.run();
-        return isSafeOrAwaited(wanted, change);
+        save.run();
+        return isDurableOrAwaited(wanted, change);
     }
 
-    private synchronized boolean isSafeOrAwaited(Map<String, Bytes> wanted, long change) {
-        if (safe < change) {
+    private synchronized boolean isDurableOrAwaited(Map<String, Bytes> wanted, long change) {
+        if (durable < change) {
             // only names that are in `kept`, which bounds this map
             wanted.keySet().stream().filter(kept::containsKey).forEach(name -> awaited.put(name, change));
         }
-        return safe >= change;
+        return durable >= change;
     }
 
     @Override
@@ -74,9 +77,12 @@ final class DecisionMemory implements DecisionStore {
         long _ = change(wanted);
     }
 
-    /** An agent that could not keep something asks for the very same again, and finds it saved by then. */
+    /**
+     * Applies changes and returns the change number to wait for. A retry with identical values gets its original
+     * number.
+     */
     private synchronized long change(Map<String, Bytes> wanted) {
-        if (wanted.entrySet().stream().allMatch(this::isKept)) {
+        if (wanted.entrySet().stream().allMatch(this::isUnchanged)) {
             return wanted.keySet().stream()
                     .mapToLong(name -> awaited.getOrDefault(name, changes))
                     .max()
@@ -85,7 +91,7 @@ final class DecisionMemory implements DecisionStore {
         wanted.forEach((name, value) -> {
             awaited.remove(name);
             byte[] bytes = value.toArray();
-            if (saving != null) {
+            if (save != null) {
                 changed.put(name, bytes);
             }
             if (bytes.length == 0) {
@@ -97,22 +103,22 @@ final class DecisionMemory implements DecisionStore {
         return ++changes;
     }
 
-    private boolean isKept(Map.Entry<String, Bytes> wanted) {
-        byte[] known = kept.get(wanted.getKey());
-        return Arrays.equals(wanted.getValue().toArray(), known == null ? new byte[0] : known);
+    private boolean isUnchanged(Map.Entry<String, Bytes> wanted) {
+        byte[] stored = kept.get(wanted.getKey());
+        return Arrays.equals(wanted.getValue().toArray(), stored == null ? new byte[0] : stored);
     }
 
-    private synchronized boolean isSafe(long change) {
-        return safe >= change;
+    private synchronized boolean isDurable(long change) {
+        return durable >= change;
     }
 
     /**
-     * Writes what changed since the last call.
+     * Writes the changes since the last call.
      *
-     * @param isKnown whether that call wrote to the same file; if not, the file is compared as a whole
+     * @param incremental whether that call wrote to the same open file; if not, the entire map is compared
      */
-    synchronized void write(MVMap<String, byte[]> map, boolean isKnown) {
-        if (isKnown) {
+    synchronized void write(MVMap<String, byte[]> map, boolean incremental) {
+        if (incremental) {
             changed.forEach((name, bytes) -> {
                 if (bytes.length == 0) {
                     map.remove(name);
@@ -127,8 +133,8 @@ final class DecisionMemory implements DecisionStore {
         written = changes;
     }
 
-    /** All that was written survives a crash of the machine. */
+    /** Records that everything written so far is durable. */
     synchronized void synced() {
-        safe = written;
+        durable = written;
     }
 }

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Encodes dead members for the store, by their ids: the time of death, the incarnation, address, name and zone. */
+/** Encodes dead members for the store, keyed by id: time of death, incarnation, address, name and zone. */
 final class DepartureCodec {
     private DepartureCodec() {}
 
@@ -27,20 +27,19 @@ final class DepartureCodec {
         return new RecordWriter().u64(departure.sinceMillis()).u64(member.incarnation()).bytes(Bytes.of(AddressCodec.bytes(member.address()))).u8(name.length).bytes(Bytes.of(name)).bytes(Bytes.of(member.zone().label().getBytes(StandardCharsets.UTF_8))).toArray();
     }
 
-    /** Decodes a dead member. */
     static Departure read(long id, byte[] bytes) {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         long sinceMillis = buffer.getLong();
         long incarnation = buffer.getLong();
-        Address address = AddressCodec.read(take(buffer, Address.BYTES));
-        String name = new String(take(buffer, buffer.get()), StandardCharsets.UTF_8);
-        Zone zone = new Zone(new String(take(buffer, buffer.remaining()), StandardCharsets.UTF_8));
+        Address address = AddressCodec.read(readBytes(buffer, Address.BYTES));
+        String name = new String(readBytes(buffer, buffer.get()), StandardCharsets.UTF_8);
+        Zone zone = new Zone(new String(readBytes(buffer, buffer.remaining()), StandardCharsets.UTF_8));
         return new Departure(new Member(id, address, incarnation, Status.DEAD, name, zone), sinceMillis);
     }
 
-    private static byte[] take(ByteBuffer buffer, int length) {
-        byte[] taken = new byte[length];
-        buffer.get(taken);
-        return taken;
+    private static byte[] readBytes(ByteBuffer buffer, int length) {
+        byte[] bytes = new byte[length];
+        buffer.get(bytes);
+        return bytes;
     }
 }

@@ -27,8 +27,8 @@ import org.h2.mvstore.MVStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store in one file. All of its data is in this process too, and a {@link Saver} writes the differences to the file. So
- * nothing is lost while the disk fails, as long as the process lives.
+ * A store in a single file. All data is also in memory, and a {@link Saver} writes the differences to the file, so a
+ * disk failure loses nothing while the process lives.
  */
 public final class DiskStore implements Store, Saver.Memory {
     private static final String FORMAT = "murmur-store-2";
@@ -37,10 +37,10 @@ public final class DiskStore implements Store, Saver.Memory {
     private static final String LAST_VERSION = "lastVersion";
     private static final String WATERMARK = "watermark";
 
-    /** The longest time that the agent's loop waits for a vote to reach the disk. A candidate asks again after 50 ms. */
-    private static final long VOTE_MILLIS = 25;
+    /** How long the event loop waits for a vote to be synced. A candidate retries after 50 ms. */
+    private static final long VOTE_TIMEOUT_MILLIS = 25;
 
-    private static final long INCARNATION_MILLIS = 2_000;
+    private static final long INCARNATION_TIMEOUT_MILLIS = 2_000;
 
     private final ContentStore contents;
     private final ElectionStore keeper;
@@ -53,11 +53,11 @@ public final class DiskStore implements Store, Saver.Memory {
     private final Map<String, byte[]> facts;
     private final Map<Long, byte[]> elections;
     private Map<Long, byte[]> written = Map.of();
-    private Map<Long, byte[]> safe = Map.of();
+    private Map<Long, byte[]> durable = Map.of();
     private @Nullable Supplier<SavedState> agent;
 
     private DiskStore(
-            DataDirectory folder, StoreFile file, long contentBytesMax, Duration eraseAfter, Troubles troubles)
+            DataDirectory dataDir, StoreFile file, long contentBytesMax, Duration eraseAfter, Troubles troubles)
             throws CorruptException {
         Hasher hasher = new Hasher();
         facts = new HashMap<>(file.facts);
@@ -66,31 +66,36 @@ public final class DiskStore implements Store, Saver.Memory {
         contents = new ContentStore(contentBytesMax);
         file.contents(contents, hasher);
         restored = restore(file, hasher);
-        keeper = new StoredElections(elections, facts, this::safe, this);
-        decisions = new DecisionMemory(file.decisions, () -> await(VOTE_MILLIS));
-        saver = new Saver(folder, file, this, troubles, eraseAfter);
+        keeper = new StoredElections(elections, facts, this::awaitDurable, this);
+        decisions = new DecisionMemory(file.decisions, () -> await(VOTE_TIMEOUT_MILLIS));
+        saver = new Saver(dataDir, file, this, troubles, eraseAfter);
     }
 
-    /** Opens a store whose file holds a deleted value for {@code eraseAfter} at most. */
+    /**
+     * Opens the store in a directory, which is created if necessary.
+     *
+     * @param eraseAfter the longest time that a deleted value stays in the file
+     * @param troubles receives disk failures
+     */
     public static DiskStore open(Path directory, long contentBytesMax, Duration eraseAfter, Troubles troubles)
             throws StoreException {
         return open(new DataDirectory(directory, ""), contentBytesMax, eraseAfter, troubles);
     }
 
-    static DiskStore open(DataDirectory folder, long contentBytesMax, Duration eraseAfter, Troubles troubles)
+    static DiskStore open(DataDirectory dataDir, long contentBytesMax, Duration eraseAfter, Troubles troubles)
             throws StoreException {
-        DiskStore store = use(folder, file -> new DiskStore(folder, file, contentBytesMax, eraseAfter, troubles));
+        DiskStore store = withFile(dataDir, file -> new DiskStore(dataDir, file, contentBytesMax, eraseAfter, troubles));
         store.saver.start();
         return store;
     }
 
     /**
-     * Gives a directory to an agent with a new key pair. The entries stay. The group, the elections and the decisions of the old agent are
-     * removed, because the new agent has not voted yet.
+     * Gives a data directory a new key pair. The entries stay. The old agent's group, elections and decisions are
+     * removed, because the new agent has never voted.
      */
     public static void renewIdentity(Path directory) throws StoreException {
-        DataDirectory folder = new DataDirectory(directory, "");
-        use(folder, file -> {
+        DataDirectory dataDir = new DataDirectory(directory, "");
+        withFile(dataDir, file -> {
             file.facts.put(
                     SECRET, OwnerKey.generate(new SecureRandom(), new Hasher()).secret());
             file.facts.remove(INCARNATION);
@@ -104,24 +109,24 @@ public final class DiskStore implements Store, Saver.Memory {
         });
     }
 
-    /** Uses an open file. */
-    private interface Use<T> {
-        T of(StoreFile file) throws CorruptException;
+    /** An operation on an open file. */
+    private interface FileOperation<T> {
+        T apply(StoreFile file) throws CorruptException;
     }
 
-    private static <T> T use(DataDirectory folder, Use<T> use) throws StoreException {
+    private static <T> T withFile(DataDirectory dataDir, FileOperation<T> operation) throws StoreException {
         StoreFile file = null;
         try {
-            file = openFile(folder);
-            return use.of(file);
+            file = openFile(dataDir);
+            return operation.apply(file);
         } catch (IOException e) {
-            throw StoreException.inaccessible(folder.path(), "cannot be used: " + StoreException.why(e), e);
+            throw StoreException.inaccessible(dataDir.path(), "cannot be used: " + StoreException.why(e), e);
         } catch (CorruptException | ClassCastException e) {
             abandon(file);
-            throw StoreException.corrupt(folder.path(), String.valueOf(e.getMessage()), e);
+            throw StoreException.corrupt(dataDir.path(), String.valueOf(e.getMessage()), e);
         } catch (MVStoreException e) {
             abandon(file);
-            throw StoreException.of(folder.path(), e);
+            throw StoreException.of(dataDir.path(), e);
         }
     }
 
@@ -131,33 +136,33 @@ public final class DiskStore implements Store, Saver.Memory {
         }
     }
 
-    private static StoreFile openFile(DataDirectory folder) throws StoreException, IOException, CorruptException {
-        Files.createDirectories(folder.path());
-        Path path = folder.file();
+    private static StoreFile openFile(DataDirectory dataDir) throws StoreException, IOException, CorruptException {
+        Files.createDirectories(dataDir.path());
+        Path path = dataDir.file();
         if (!Files.exists(path)) {
-            return Saver.create(folder, new Birth());
+            return Saver.create(dataDir, new InitialData());
         }
         if (Files.size(path) == 0) {
             throw new CorruptException("it is empty");
         }
         if (!Files.isWritable(path)) {
             throw StoreException.inaccessible(
-                    folder.path(), "agent.mv cannot be written: give the agent's user the right to write it", null);
+                    dataDir.path(), "agent.mv is not writable: give the agent's user write permission", null);
         }
         DataDirectory.restrict(path);
-        long noted = folder.noted();
-        StoreFile file = new StoreFile(folder.name(path));
-        if (file.version() < noted) {
+        long versionMin = dataDir.noted();
+        StoreFile file = new StoreFile(dataDir.name(path));
+        if (file.version() < versionMin) {
             file.abandon();
             String copy =
-                    Files.exists(folder.note()) ? ", or it is an older copy (to use that, delete agent.version)" : "";
-            throw new CorruptException("its end is missing" + copy);
+                    Files.exists(dataDir.versionFile()) ? ", or it is an older copy (to use that, delete agent.version)" : "";
+            throw new CorruptException("it is truncated" + copy);
         }
         return file;
     }
 
-    /** The first data of a new agent. */
-    private static final class Birth implements Saver.Memory {
+    /** The initial contents of a new agent's file. */
+    private static final class InitialData implements Saver.Memory {
         @Override
         public void write(StoreFile file) {
             OwnerKey fresh = OwnerKey.generate(new SecureRandom(), new Hasher());
@@ -181,7 +186,7 @@ public final class DiskStore implements Store, Saver.Memory {
             throw new CorruptException("its format is not " + FORMAT);
         }
         if (secret == null || secret.length != OwnerKey.SECRET_BYTES) {
-            throw new CorruptException("the agent's secret is not there");
+            throw new CorruptException("the agent's private key is missing");
         }
         return OwnerKey.of(secret, hasher);
     }
@@ -237,7 +242,7 @@ public final class DiskStore implements Store, Saver.Memory {
         return restored;
     }
 
-    // --- what is to be kept ----------------------------------------------------------------------------------------
+    // --- saving ----------------------------------------------------------------------------------------------------
 
     @Override
     public void incarnation(long incarnation) {
@@ -245,14 +250,14 @@ public final class DiskStore implements Store, Saver.Memory {
             facts.merge(
                     INCARNATION,
                     bytes(incarnation),
-                    (held, next) -> Member.isLater(number(next), number(held)) ? next : held);
+                    (saved, next) -> Member.isLater(number(next), number(saved)) ? next : saved);
         }
-        await(INCARNATION_MILLIS);
+        await(INCARNATION_TIMEOUT_MILLIS);
     }
 
     @Override
-    public synchronized void follow(Supplier<SavedState> holder) {
-        agent = holder;
+    public synchronized void follow(Supplier<SavedState> source) {
+        agent = source;
     }
 
     @Override
@@ -265,24 +270,24 @@ public final class DiskStore implements Store, Saver.Memory {
         return saver.saved();
     }
 
-    /** Returns whether all data about elections is on the disk. Waits a little for that, unless the disk fails. */
-    private boolean safe() {
-        if (isSafe()) {
+    /** Returns whether all election state is durable. Waits briefly for a sync, unless the disk is failing. */
+    private boolean awaitDurable() {
+        if (isDurable()) {
             return true;
         }
-        await(VOTE_MILLIS);
-        return isSafe();
+        await(VOTE_TIMEOUT_MILLIS);
+        return isDurable();
     }
 
-    private synchronized boolean isSafe() {
-        return safe.equals(elections); // by identity: what changes gets a new array
+    private synchronized boolean isDurable() {
+        return durable.equals(elections); // compares arrays by identity: every change creates a new one
     }
 
     private void await(long millis) {
-        boolean patient = !saver.fails();
+        boolean healthy = !saver.fails();
         CompletableFuture<Void> saved = saver.saved();
         try {
-            saved.get(patient ? millis : 0, TimeUnit.MILLISECONDS);
+            saved.get(healthy ? millis : 0, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return;
         } catch (InterruptedException e) {
@@ -290,30 +295,30 @@ public final class DiskStore implements Store, Saver.Memory {
         }
     }
 
-    // --- on the thread that saves ----------------------------------------------------------------------------------
+    // --- on the saver's thread -------------------------------------------------------------------------------------
 
-    /** Writes the watermark before the entries, because entries that were collected behind it must not come back. */
+    /** Writes the watermark before the entries, so that entries collected below it cannot reappear. */
     @Override
     public void write(StoreFile file) {
         Supplier<SavedState> source;
         synchronized (this) {
             source = agent;
         }
-        SavedState held = source == null ? null : source.get();
-        Map<String, byte[]> known;
+        SavedState saved = source == null ? null : source.get();
+        Map<String, byte[]> snapshot;
         synchronized (this) {
-            if (held != null) {
-                facts.put(LAST_VERSION, bytes(held.lastVersion()));
-                facts.put(WATERMARK, bytes(held.state().watermark()));
+            if (saved != null) {
+                facts.put(LAST_VERSION, bytes(saved.lastVersion()));
+                facts.put(WATERMARK, bytes(saved.state().watermark()));
             }
-            known = Map.copyOf(facts);
+            snapshot = Map.copyOf(facts);
             written = Map.copyOf(elections);
         }
-        StoreFile.write(known, file.facts);
+        StoreFile.write(snapshot, file.facts);
         StoreFile.write(written, file.elections);
         file.write(decisions);
-        if (held != null) {
-            file.write(held, contents, owner.id());
+        if (saved != null) {
+            file.write(saved, contents, owner.id());
         }
     }
 
@@ -324,11 +329,11 @@ public final class DiskStore implements Store, Saver.Memory {
 
     @Override
     public synchronized void synced() {
-        safe = written;
+        durable = written;
         decisions.synced();
     }
 
-    // --- the end ---------------------------------------------------------------------------------------------------
+    // --- shutdown --------------------------------------------------------------------------------------------------
 
     @Override
     public void close() {

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A store that forgets everything when the agent ends. Each run is another agent. */
+/** An in-memory store. Every run is a new agent with a new identity. */
 public final class EphemeralStore implements Store {
     private final ContentStore contents;
     private final OwnerKey owner = OwnerKey.generate(new SecureRandom(), new Hasher());
@@ -17,9 +17,9 @@ public final class EphemeralStore implements Store {
     private final DecisionMemory decisions = DecisionMemory.forOneLife();
 
     /**
-     * Begins empty, with a new key pair.
+     * Creates an empty store with a new key pair.
      *
-     * @param contentBytesMax the most bytes of long values
+     * @param contentBytesMax the maximum total size of large values
      */
     public EphemeralStore(long contentBytesMax) {
         contents = new ContentStore(contentBytesMax);

@@ -7,14 +7,14 @@ import io.murmur.protocol.state.Version;
 import java.util.List;
 
 /**
- * What an agent gets back from its earlier runs.
+ * The state that an agent restores from its previous runs.
  *
- * @param incarnation the highest one of all earlier runs; -1 if this is the first run
- * @param lastVersion the last version it gave or saw
- * @param watermark the watermark of its state
+ * @param incarnation the highest of all previous runs, or -1 on the first run
+ * @param lastVersion the highest version that it issued or saw
+ * @param watermark the watermark of its replicated state
  * @param peers the addresses of members that it knew
- * @param dead the members that it waited for
- * @param entries the entries of every scope
+ * @param dead the dead members that it was still waiting for
+ * @param entries the entries of all scopes
  */
 public record RestoredState(
         long incarnation,
@@ -23,7 +23,7 @@ public record RestoredState(
         List<Address> peers,
         List<Departure> dead,
         List<Entry> entries) {
-    /** The state of an agent that runs for the first time. */
+    /** The state on an agent's first run. */
     public static final RestoredState NOTHING =
             new RestoredState(-1, Version.NEVER, Version.NEVER, List.of(), List.of(), List.of());
 }

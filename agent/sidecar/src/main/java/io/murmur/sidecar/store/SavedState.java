@@ -6,12 +6,12 @@ import io.murmur.protocol.state.State;
 import java.util.List;
 
 /**
- * What is saved of a running agent for its next run.
+ * The part of a running agent's state that is persisted for its next run.
  *
  * @param state the replicated entries
- * @param home the entries that stay at home
+ * @param home the entries of scope {@code agent}, which are not replicated
  * @param roster the members that it knows
- * @param dead the members that it waits for
- * @param lastVersion the last version it gave or saw
+ * @param dead the dead members that it still waits for
+ * @param lastVersion the highest version that it has issued or seen
  */
 public record SavedState(State state, State home, Roster roster, List<Departure> dead, long lastVersion) {}

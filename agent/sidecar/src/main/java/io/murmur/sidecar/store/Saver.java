@@ -15,74 +15,74 @@ import org.h2.mvstore.MVStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an agent's data to the disk on one thread, so that no other thread waits for the disk. That thread is never
- * interrupted, because an interrupt would close the file. All calls during a round are served together by the next round. A
- * round that fails gives up the open file. After a pause that grows, the next round opens the file again and writes everything.
+ * Writes an agent's data on a dedicated thread, so that no other thread blocks on the disk. The thread is never
+ * interrupted, because an interrupt would close the file. Requests that arrive during a round share the next one (group
+ * commit). A failed round abandons the open file; after an exponential backoff, the next round reopens it and writes
+ * everything.
  */
 final class Saver {
     private static final Logger LOG = System.getLogger(Saver.class.getName());
     private static final long MILLI = 1_000_000L;
-    private static final long PAUSE_NANOS_MIN = 100 * MILLI;
-    private static final long PAUSE_NANOS_MAX = 3_000 * MILLI;
+    private static final long BACKOFF_NANOS_MIN = 100 * MILLI;
+    private static final long BACKOFF_NANOS_MAX = 3_000 * MILLI;
     private static final int DOUBLINGS_MAX = 5;
 
     /**
-     * The time between two syncs if no caller asks for one. It is less than the time after which the file's space is used
-     * again.
+     * The interval between syncs when no caller requests one. Shorter than the time after which the file reuses freed
+     * space.
      */
     private static final long SYNC_NANOS = 1_000 * MILLI;
 
-    /** A longer round is reported as a trouble. */
+    /** A round that takes longer raises a trouble. */
     private static final long SLOW_NANOS = 3_000 * MILLI;
 
-    private static final Duration LAST_ROUND = Duration.ofSeconds(10);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The data that belongs on the disk. */
+    /** The in-memory data to persist. */
     interface Memory {
-        /** Writes the differences to what the file holds. */
+        /** Writes whatever differs from the file's contents. */
         void write(StoreFile file);
 
-        /** Returns whether a complete file could be made from this data alone. */
+        /** Returns whether this data suffices to recreate the entire file. */
         boolean isWhole();
 
-        /** Tells that everything written so far would survive a crash of the machine. */
+        /** Called when everything written so far is durable. */
         void synced();
     }
 
-    /** The state of the thread. */
     private enum Phase {
-        RUNS,
-        SAVES_ONCE_MORE,
-        DROPS
+        RUNNING,
+        CLOSING,
+        ABANDONING
     }
 
-    private record Round(List<CompletableFuture<Void>> asked, Phase phase) {}
+    private record Round(List<CompletableFuture<Void>> waiters, Phase phase) {}
 
-    private final DataDirectory folder;
+    private final DataDirectory dataDir;
     private final Troubles troubles;
-    private final Memory memory;
+    private final Memory source;
     private final RewriteSchedule rewrites;
     private final Thread thread;
 
-    // used by the thread only
+    // confined to the saver's thread
     private @Nullable StoreFile file;
     private boolean synced = true;
     private long syncedNanos = System.nanoTime();
 
     // guarded by this
-    private List<CompletableFuture<Void>> asked = new ArrayList<>();
-    private boolean wanted;
-    private Phase phase = Phase.RUNS;
+    private List<CompletableFuture<Void>> waiters = new ArrayList<>();
+    private boolean requested;
+    private Phase phase = Phase.RUNNING;
     private int failures;
-    private long resumesNanos = System.nanoTime();
+    private long retryAtNanos = System.nanoTime();
     private boolean busy;
     private long busySinceNanos;
 
-    Saver(DataDirectory folder, StoreFile file, Memory memory, Troubles troubles, Duration eraseAfter) {
+    Saver(DataDirectory dataDir, StoreFile file, Memory source, Troubles troubles, Duration eraseAfter) {
         this.rewrites = new RewriteSchedule(eraseAfter);
-        this.folder = folder;
+        this.dataDir = dataDir;
         this.file = file;
-        this.memory = memory;
+        this.source = source;
         this.troubles = troubles;
         this.thread = Thread.ofPlatform().daemon().name("murmur-store").unstarted(this::run);
     }
@@ -91,122 +91,122 @@ final class Saver {
         thread.start();
     }
 
-    // --- for any thread --------------------------------------------------------------------------------------------
+    // --- thread-safe -----------------------------------------------------------------------------------------------
 
-    /** Starts a round soon, and reports a trouble if the current one does not end. */
+    /** Requests a round, and raises a trouble if the current one is stuck. */
     void save() {
         boolean slow;
         synchronized (this) {
-            wanted = true;
+            requested = true;
             slow = busy && System.nanoTime() - busySinceNanos > SLOW_NANOS;
             notifyAll();
         }
         if (slow) {
             troubles.begin(
                     Trouble.STORE,
-                    "The disk of " + folder.path()
-                            + " has not answered for seconds. The agent goes on, and saves when it does.");
+                    "the disk of " + dataDir.path()
+                            + " has not responded for several seconds; the agent keeps running and will save when it does");
         }
     }
 
-    /** Completes when a round that began after this call is on the disk. */
+    /** Completes when a round that started after this call has been synced. */
     synchronized CompletableFuture<Void> saved() {
-        if (phase != Phase.RUNS) {
+        if (phase != Phase.RUNNING) {
             return CompletableFuture.failedFuture(new IOException("the agent has stopped"));
         }
-        CompletableFuture<Void> answer = new CompletableFuture<>();
-        asked.add(answer);
+        CompletableFuture<Void> waiter = new CompletableFuture<>();
+        waiters.add(waiter);
         notifyAll();
-        return answer;
+        return waiter;
     }
 
-    /** Returns whether the last round failed, so that it is useless to wait for the next one. */
+    /** Returns whether the last round failed, in which case waiting for the next is pointless. */
     synchronized boolean fails() {
         return failures > 0;
     }
 
-    /** Ends the thread. Waits until it has closed the file, but not forever. */
-    void end(boolean saving) {
+    /** Stops the thread, and waits up to {@link #CLOSE_TIMEOUT} for it to close the file. */
+    void end(boolean saveFirst) {
         synchronized (this) {
-            if (phase == Phase.RUNS) {
-                phase = saving ? Phase.SAVES_ONCE_MORE : Phase.DROPS;
+            if (phase == Phase.RUNNING) {
+                phase = saveFirst ? Phase.CLOSING : Phase.ABANDONING;
                 notifyAll();
             }
         }
         try {
-            if (!thread.join(LAST_ROUND)) {
-                lose("the disk does not answer");
+            if (!thread.join(CLOSE_TIMEOUT)) {
+                logLoss("the disk is not responding");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void lose(String why) {
-        LOG.log(Logger.Level.ERROR, "The last writes could not be saved in " + folder.path() + ": " + why);
+    private void logLoss(String cause) {
+        LOG.log(Logger.Level.ERROR, "the last writes could not be saved to " + dataDir.path() + ": " + cause);
     }
 
-    // --- the thread ------------------------------------------------------------------------------------------------
+    // --- on the saver's thread -------------------------------------------------------------------------------------
 
     private void run() {
         Round round = next();
-        while (round.phase == Phase.RUNS) {
+        while (round.phase == Phase.RUNNING) {
             attempt(round);
             round = next();
         }
-        if (round.phase == Phase.SAVES_ONCE_MORE) {
+        if (round.phase == Phase.CLOSING) {
             attempt(round);
         }
         IOException stopped = new IOException("the agent has stopped");
-        round.asked.forEach(answer -> answer.completeExceptionally(stopped));
+        round.waiters.forEach(waiter -> waiter.completeExceptionally(stopped));
         close(round.phase);
     }
 
     private synchronized Round next() {
         busy = false;
-        while (phase == Phase.RUNS && (pauseNanos() > 0 || (!wanted && asked.isEmpty()))) {
+        while (phase == Phase.RUNNING && (backoffNanos() > 0 || (!requested && waiters.isEmpty()))) {
             try {
-                TimeUnit.NANOSECONDS.timedWait(this, pauseNanos() > 0 ? pauseNanos() : Long.MAX_VALUE);
-            } catch (InterruptedException nobodyDoes) {
-                // it looks again
+                TimeUnit.NANOSECONDS.timedWait(this, backoffNanos() > 0 ? backoffNanos() : Long.MAX_VALUE);
+            } catch (InterruptedException unexpected) {
+                // never interrupted; the loop rechecks its condition
             }
         }
-        Round round = new Round(asked, phase);
-        asked = new ArrayList<>();
-        wanted = false;
+        Round round = new Round(waiters, phase);
+        waiters = new ArrayList<>();
+        requested = false;
         busy = true;
         busySinceNanos = System.nanoTime();
         return round;
     }
 
-    private long pauseNanos() {
-        return resumesNanos - System.nanoTime();
+    private long backoffNanos() {
+        return retryAtNanos - System.nanoTime();
     }
 
     private void attempt(Round round) {
         try {
             StoreFile open = file == null ? reopen() : file;
             file = open;
-            memory.write(open);
+            source.write(open);
             synced &= !open.commit();
             boolean due = System.nanoTime() - syncedNanos >= SYNC_NANOS;
-            if (!synced && (due || !round.asked.isEmpty() || round.phase != Phase.RUNS)) {
+            if (!synced && (due || !round.waiters.isEmpty() || round.phase != Phase.RUNNING)) {
                 open.sync();
                 synced = true;
-                folder.note(open.version());
+                dataDir.recordVersion(open.version());
             }
             if (synced) {
-                memory.synced();
+                source.synced();
             }
             succeed();
-            round.asked.forEach(answer -> answer.complete(null));
+            round.waiters.forEach(waiter -> waiter.complete(null));
             if (due) {
                 syncedNanos = System.nanoTime();
                 long version = open.version();
                 open.tidy();
                 synced = open.version() == version;
             }
-            if (round.phase == Phase.RUNS && memory.isWhole() && rewrites.begin(open.createdMillis())) {
+            if (round.phase == Phase.RUNNING && source.isWhole() && rewrites.begin(open.createdMillis())) {
                 rewrite(open);
             }
         } catch (IOException | RuntimeException e) {
@@ -214,41 +214,43 @@ final class Saver {
         }
     }
 
-    /** Replaces the file with one that has only the present data. MVStore leaves old values in the space that it frees. */
+    /**
+     * Replaces the file with one that contains only live data. MVStore leaves old values in the space that it frees.
+     */
     private void rewrite(StoreFile old) throws IOException {
         try {
-            file = create(folder, memory);
+            file = create(dataDir, source);
         } catch (IOException | RuntimeException e) {
-            Files.deleteIfExists(folder.draft());
-            throw new IOException("its file cannot be rewritten to erase deleted values: " + StoreException.why(e));
+            Files.deleteIfExists(dataDir.draft());
+            throw new IOException("cannot rewrite agent.mv to erase deleted values: " + StoreException.why(e));
         }
         old.abandon();
         synced = false;
-        Files.deleteIfExists(folder.damaged());
+        Files.deleteIfExists(dataDir.damaged());
     }
 
     private StoreFile reopen() throws IOException {
         synced = false;
-        if (Files.exists(folder.file()) && Files.size(folder.file()) > 0) {
+        if (Files.exists(dataDir.file()) && Files.size(dataDir.file()) > 0) {
             try {
-                return new StoreFile(folder.name(folder.file()));
+                return new StoreFile(dataDir.name(dataDir.file()));
             } catch (MVStoreException e) {
-                boolean damaged = StoreException.of(folder.path(), e).reason() == StoreException.Reason.CORRUPT;
-                if (!damaged || !memory.isWhole()) {
+                boolean damaged = StoreException.of(dataDir.path(), e).reason() == StoreException.Reason.CORRUPT;
+                if (!damaged || !source.isWhole()) {
                     throw e;
                 }
-                Files.move(folder.file(), folder.damaged(), StandardCopyOption.REPLACE_EXISTING);
+                Files.move(dataDir.file(), dataDir.damaged(), StandardCopyOption.REPLACE_EXISTING);
             }
         }
-        return create(folder, memory);
+        return create(dataDir, source);
     }
 
-    /** Creates a file that is complete from the moment it has its name. */
-    static StoreFile create(DataDirectory folder, Memory memory) throws IOException {
-        DataDirectory.touch(folder.draft());
-        StoreFile draft = new StoreFile(folder.name(folder.draft()));
+    /** Creates a file atomically, so that it is complete as soon as it has its final name. */
+    static StoreFile create(DataDirectory dataDir, Memory source) throws IOException {
+        DataDirectory.touch(dataDir.draft());
+        StoreFile draft = new StoreFile(dataDir.name(dataDir.draft()));
         try {
-            memory.write(draft);
+            source.write(draft);
             draft.created(System.currentTimeMillis());
             draft.commit();
             draft.sync();
@@ -257,15 +259,15 @@ final class Saver {
             draft.abandon();
             throw e;
         }
-        folder.publish();
-        return new StoreFile(folder.name(folder.file()));
+        dataDir.publish();
+        return new StoreFile(dataDir.name(dataDir.file()));
     }
 
     private void succeed() {
         synchronized (this) {
             failures = 0;
         }
-        troubles.end(Trouble.STORE, "What the agent holds is saved in " + folder.path() + " again");
+        troubles.end(Trouble.STORE, "saving to " + dataDir.path() + " works again");
     }
 
     private void fail(Round round, Exception e) {
@@ -273,22 +275,22 @@ final class Saver {
             file.abandon();
             file = null;
         }
-        String why = StoreException.why(e);
+        String cause = StoreException.why(e);
         synchronized (this) {
-            resumesNanos =
-                    System.nanoTime() + Math.min(PAUSE_NANOS_MIN << Math.min(failures, DOUBLINGS_MAX), PAUSE_NANOS_MAX);
+            retryAtNanos =
+                    System.nanoTime() + Math.min(BACKOFF_NANOS_MIN << Math.min(failures, DOUBLINGS_MAX), BACKOFF_NANOS_MAX);
             failures++;
         }
-        if (round.phase == Phase.RUNS) {
+        if (round.phase == Phase.RUNNING) {
             troubles.begin(
                     Trouble.STORE,
-                    "Nothing can be saved in " + folder.path() + ": " + why
-                            + ". The agent goes on, and saves everything as soon as it can.");
+                    "cannot save to " + dataDir.path() + ": " + cause
+                            + "; the agent keeps running and retries until the disk is fixed");
         } else {
-            lose(why);
+            logLoss(cause);
         }
-        IOException reason = new IOException(why, e);
-        round.asked.forEach(answer -> answer.completeExceptionally(reason));
+        IOException reason = new IOException(cause, e);
+        round.waiters.forEach(waiter -> waiter.completeExceptionally(reason));
     }
 
     private void close(Phase last) {
@@ -296,13 +298,13 @@ final class Saver {
         if (open == null) {
             return;
         }
-        if (last == Phase.DROPS) {
+        if (last == Phase.ABANDONING) {
             open.abandon();
             return;
         }
         try {
             open.close();
-            folder.note(open.version());
+            dataDir.recordVersion(open.version());
         } catch (RuntimeException e) {
             open.abandon();
         }

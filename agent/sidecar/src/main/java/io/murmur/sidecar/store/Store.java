@@ -6,51 +6,51 @@ import io.murmur.sidecar.security.OwnerKey;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/**
- * Keeps an agent's data from one run to the next. For any thread. Only callers of {@link #close} may have to wait long for a
- * slow disk.
- */
+/** Persists an agent's data across runs. Thread-safe. Only {@link #close} may block for long on a slow disk. */
 public interface Store extends AutoCloseable {
-    /** Returns the agent's key pair, which was made in its first run. */
+    /** Returns the agent's key pair, which was generated on its first run. */
     OwnerKey owner();
 
-    /** Returns what was saved of earlier runs. */
+    /** Returns the state saved by previous runs. */
     RestoredState restored();
 
-    /** Returns the store of long values. */
+    /** Returns the store of large values. */
     ContentStore contents();
 
-    /** Returns the store for the agent's group and its elections. */
+    /** Returns the store of the agent's group and election state. */
     ElectionStore keeper();
 
-    /** Returns the store for the decisions that the agent takes part in. */
+    /** Returns the store of the agent's voting state. */
     DecisionStore decisions();
 
-    /** Saves the incarnation, unless a higher one is saved. Later runs begin with a higher one, unless the disk fails now. */
+    /**
+     * Saves the incarnation unless a higher one is saved. Later runs start with a higher one, provided this save
+     * succeeds.
+     */
     void incarnation(long incarnation);
 
     /**
-     * Starts to save what the agent holds.
+     * Sets the source of the state to save.
      *
-     * @param agent returns what the agent holds now; called on any thread
+     * @param agent supplies the agent's current state; may be called on any thread
      */
     void follow(Supplier<SavedState> agent);
 
-    /** Saves soon. If nothing has changed, this costs nothing. */
+    /** Requests an asynchronous save, which is free if nothing has changed. */
     void save();
 
     /**
-     * Saves what the agent holds now, together with other callers' requests.
+     * Saves and syncs the current state, batched with concurrent requests.
      *
-     * @return completes when the data would survive a crash of the machine. Fails with a {@link java.io.IOException} with the
-     *     reason if the disk does not take it; the data is then saved as soon as the disk works again
+     * @return completes when the data is durable. Fails with a {@link java.io.IOException} if the disk fails; the data
+     *     is then saved once the disk recovers
      */
     CompletableFuture<Void> saved();
 
-    /** Saves for the last time, and closes the store. */
+    /** Saves one last time and closes the store. */
     @Override
     void close();
 
-    /** Closes the store as a crash would. Data that has not been saved is lost. */
+    /** Closes the store as a crash would, losing unsaved data. */
     void abandon();
 }

@@ -9,19 +9,19 @@ import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVStoreException;
 import org.jspecify.annotations.Nullable;
 
-/** Tells that a data directory cannot be used, and why. */
+/** Thrown when a data directory cannot be used. */
 public final class StoreException extends Exception {
     private static final String ADVICE =
-            ". Put a whole copy in its place. Or move agent.mv away: the agent then starts as a"
-                    + " new one, and gets from the others what they hold";
+            ". Restore it from a backup, or move agent.mv away: the agent then starts with a"
++ " new identity and fetches the entries from the other members";
 
     /** The kind of failure. */
     public enum Reason {
-        /** Another process has it open. */
+        /** Another process has the store open. */
         IN_USE,
-        /** Its data is damaged, or another program wrote it. */
+        /** The data is damaged, or was written by another program. */
         CORRUPT,
-        /** This program may not read or write it. */
+        /** This process cannot read or write the store. */
         INACCESSIBLE
     }
 
@@ -40,7 +40,7 @@ public final class StoreException extends Exception {
         return new StoreException(Reason.CORRUPT, directory, "agent.mv is damaged: " + detail + ADVICE, cause);
     }
 
-    /** Returns the exception for a failure of the file's format. */
+    /** Translates an MVStore error. */
     static StoreException of(Path directory, MVStoreException e) {
         return switch (e.getErrorCode()) {
             case DataUtils.ERROR_FILE_LOCKED ->
@@ -51,23 +51,23 @@ public final class StoreException extends Exception {
         };
     }
 
-    /** Returns the system's reason in a few words. */
+    /** Returns a short description of the root cause. */
     public static String why(Throwable e) {
-        Throwable first = e;
-        while (first.getCause() != null) {
-            first = first.getCause();
+        Throwable root = e;
+        while (root.getCause() != null) {
+            root = root.getCause();
         }
-        if (first instanceof AccessDeniedException) {
+        if (root instanceof AccessDeniedException) {
             return "permission denied";
         }
-        if (first instanceof NoSuchFileException) {
-            return "it is not there";
+        if (root instanceof NoSuchFileException) {
+            return "no such file or directory";
         }
-        if (first instanceof TimeoutException) {
-            return "the disk does not answer";
+        if (root instanceof TimeoutException) {
+            return "the disk is not responding";
         }
-        String said = first instanceof FileSystemException system ? system.getReason() : first.getMessage();
-        return said == null ? first.getClass().getSimpleName() : said;
+        String message = root instanceof FileSystemException system ? system.getReason() : root.getMessage();
+        return message == null ? root.getClass().getSimpleName() : message;
     }
 
     public Reason reason() {

@@ -22,23 +22,23 @@ import org.h2.mvstore.MVStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open file of H2's MVStore. States are immutable tries, so the difference to the last one written costs only its own
- * length. After the file was opened again, everything is compared once. After a failure H2 closes the file, and a new object is
- * needed. Belongs to one thread at a time.
+ * An open H2 MVStore file. States are immutable tries, so diffing against the last one written costs time proportional
+ * to the change. The first write after opening compares everything. H2 closes the file after a failure, so the caller
+ * needs a new instance. Not thread-safe.
  */
 final class StoreFile {
     private static final int PEERS_MAX = 64;
     private static final int CACHE_MEGABYTES = 1;
 
-    /** Pages are small, because a write of one entry writes its whole page again. */
+    /** Small, because writing one entry rewrites its entire page. */
     private static final int PAGE_BYTES = 4_096;
 
     private static final int COMMIT_KILOBYTES = 4_096;
 
-    /** The time in milliseconds until freed space is used again. The disk is synced by then. */
+    /** The delay before freed space is reused. The file has been synced by then. */
     private static final int RETENTION_MILLIS = 5_000;
 
-    /** Chunks that are less full than this, in percent, are written again elsewhere. */
+    /** Chunks with a lower fill rate are compacted. */
     private static final int FILL_PERCENT = 50;
 
     private static final int REWRITTEN_BYTES = 500_000;
@@ -54,12 +54,12 @@ final class StoreFile {
     private final MVMap<Long, byte[]> dead;
     private final MVMap<byte[], byte[]> contents;
     private final MVMap<String, Long> times;
-    /** The state that the maps hold. Null until the maps were compared with it. */
+    /** The state that the maps contain, or null until they have been compared with one. */
     private @Nullable State state;
 
     private @Nullable State home;
     private @Nullable Roster roster;
-    private Set<Address> met = Set.of();
+    private Set<Address> savedPeers = Set.of();
     private boolean decisionsWritten;
 
     /** Opens a file, which may be empty. */
@@ -83,7 +83,7 @@ final class StoreFile {
         times = file.openMap("times");
     }
 
-    /** Returns when the file was created, by the wall clock. Returns 0 for a file of an older release. */
+    /** Returns the file's creation time by the wall clock, or 0 for a file of an older release. */
     long createdMillis() {
         return times.getOrDefault("created", 0L);
     }
@@ -92,7 +92,7 @@ final class StoreFile {
         times.put("created", epochMillis);
     }
 
-    /** Returns the version of the file. Each commit makes the next one. */
+    /** Returns the file's version, which each commit increments. */
     long version() {
         return file.getCurrentVersion();
     }
@@ -105,7 +105,7 @@ final class StoreFile {
             for (byte[] bytes : map.values()) {
                 Entry.Decoding decoding = Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT);
                 if (!(decoding instanceof Entry.Decoding.Decoded(Entry entry))) {
-                    throw new CorruptException("an entry is not one");
+                    throw new CorruptException("it contains a malformed entry");
                 }
                 found.add(entry);
             }
@@ -132,7 +132,7 @@ final class StoreFile {
 
     // --- writing ---------------------------------------------------------------------------------------------------
 
-    /** Changes the map to exactly these pairs. */
+    /** Makes the map equal to {@code wanted}, writing only the differences. */
     static <K> void write(Map<K, byte[]> wanted, MVMap<K, byte[]> map) {
         for (K key : List.copyOf(map.keySet())) {
             if (!wanted.containsKey(key)) {
@@ -152,7 +152,7 @@ final class StoreFile {
     }
 
     /**
-     * Writes long values before the entries that refer to them.
+     * Writes large values before the entries that refer to them.
      *
      * @param self the agent's own id
      */
@@ -178,46 +178,48 @@ final class StoreFile {
             compare(after, map);
             return;
         }
-        before.trie().forEachMissing(after.trie(), entry -> map.put(place(entry.key()), bytes(entry)));
+        before.trie().forEachMissing(after.trie(), entry -> map.put(keyBytes(entry.key()), bytes(entry)));
         after.trie().forEachMissing(before.trie(), entry -> {
             if (after.get(entry.key()) == null) {
-                map.remove(place(entry.key()));
+                map.remove(keyBytes(entry.key()));
             }
         });
     }
 
     private static void compare(State wanted, MVMap<byte[], byte[]> map) {
-        for (byte[] place : List.copyOf(map.keySet())) {
-            if (wanted.get(Hash.read(place, 0)) == null) {
-                map.remove(place);
+        for (byte[] hash : List.copyOf(map.keySet())) {
+            if (wanted.get(Hash.read(hash, 0)) == null) {
+                map.remove(hash);
             }
         }
         wanted.trie().forEach(entry -> {
-            byte[] place = place(entry.key());
+            byte[] hash = keyBytes(entry.key());
             byte[] bytes = bytes(entry);
-            if (!Arrays.equals(map.get(place), bytes)) {
-                map.put(place, bytes);
+            if (!Arrays.equals(map.get(hash), bytes)) {
+                map.put(hash, bytes);
             }
         });
     }
 
-    /** Writes the difference only. Values never change, so their hashes are enough to find it. */
+    /** Writes only the differences. Values are immutable, so comparing hashes suffices. */
     private void write(ContentStore values) {
         Set<Hash> held = values.hashes();
-        for (byte[] place : List.copyOf(contents.keySet())) {
-            if (!held.remove(Hash.read(place, 0))) {
-                contents.remove(place);
+        for (byte[] hash : List.copyOf(contents.keySet())) {
+            if (!held.remove(Hash.read(hash, 0))) {
+                contents.remove(hash);
             }
         }
         for (Hash fresh : held) {
             Bytes bytes = values.get(fresh);
             if (bytes != null) {
-                contents.put(place(fresh), bytes.toArray());
+                contents.put(keyBytes(fresh), bytes.toArray());
             }
         }
     }
 
-    /** Writes the peers that the agent knows. If it knows none, the old ones stay, except those that have left. */
+    /**
+     * Writes the addresses of live peers. If there are none, the saved ones stay, except for members that have left.
+     */
     private void write(Roster known, long self) {
         Set<Address> live = new LinkedHashSet<>();
         known.any(member -> {
@@ -226,14 +228,14 @@ final class StoreFile {
             }
             return live.size() >= PEERS_MAX;
         });
-        if (!live.isEmpty() && !live.equals(met)) {
-            met = live;
+        if (!live.isEmpty() && !live.equals(savedPeers)) {
+            savedPeers = live;
             Set<Address> gone = new HashSet<>(peers());
             gone.removeAll(live);
             gone.forEach(address -> peers.remove(AddressCodec.bytes(address)));
             live.forEach(address -> peers.putIfAbsent(AddressCodec.bytes(address), new byte[0]));
         } else if (live.isEmpty()) {
-            met = Set.of();
+            savedPeers = Set.of();
             known.forEach(member -> {
                 if (member.status() == Status.LEFT) {
                     peers.remove(AddressCodec.bytes(member.address()));
@@ -248,15 +250,15 @@ final class StoreFile {
         return bytes;
     }
 
-    private static byte[] place(Hash key) {
+    private static byte[] keyBytes(Hash key) {
         byte[] bytes = new byte[Hash.BYTES];
         key.write(bytes, 0);
         return bytes;
     }
 
-    // --- the disk --------------------------------------------------------------------------------------------------
+    // --- durability ------------------------------------------------------------------------------------------------
 
-    /** Hands the changes to the system. Returns whether there were any. */
+    /** Writes the changes to the operating system, without syncing. Returns whether there were any. */
     boolean commit() {
         boolean changed = file.hasUnsavedChanges();
         if (changed) {
@@ -265,12 +267,12 @@ final class StoreFile {
         return changed;
     }
 
-    /** Waits until everything committed would survive a crash of the machine. */
+    /** Blocks until all commits are durable. */
     void sync() {
         file.sync();
     }
 
-    /** Moves some scattered data together, so that the file stays about as small as its data. */
+    /** Does a bounded amount of compaction, so that the file stays close to the size of its data. */
     void tidy() {
         file.compact(FILL_PERCENT, REWRITTEN_BYTES);
     }
@@ -279,7 +281,7 @@ final class StoreFile {
         file.close(0);
     }
 
-    /** Closes the file as it is. */
+    /** Closes the file without writing anything. */
     void abandon() {
         file.closeImmediately();
     }

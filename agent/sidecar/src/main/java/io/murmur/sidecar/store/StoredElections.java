@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Stores what an agent must remember of its groups' elections, and the group that it is a member of. The last {@value
- * #WHOLE_MAX} groups are stored in full. Of some older groups only the membership is stored, so that the agent does not vote
- * again where it may have voted before. Data that cannot be read counts as lost for good.
+ * Stores the agent's current group, and its election state in each group. The {@value #WHOLE_MAX} most recently written
+ * groups are stored in full. Older ones, up to a limit, are reduced to a marker, so that the agent abstains where it
+ * may have voted before. An unreadable record counts as permanently lost.
  */
 final class StoredElections implements ElectionStore {
     static final int WHOLE_MAX = 32;
@@ -31,12 +31,12 @@ final class StoredElections implements ElectionStore {
     private final Object lock;
 
     /**
-     * Uses these maps, which may hold earlier data.
+     * Wraps maps that may contain restored data.
      *
-     * @param groups the data of each group
-     * @param facts data about the agent itself
-     * @param durable returns whether the data is on the disk, and may wait for it a little
-     * @param lock held while a map is changed
+     * @param groups the record of each group
+     * @param facts the agent's own metadata
+     * @param durable returns whether the maps are synced, and may wait briefly for that
+     * @param lock held while a map is accessed
      */
     StoredElections(Map<Long, byte[]> groups, Map<String, byte[]> facts, BooleanSupplier durable, Object lock) {
         this.groups = groups;
@@ -46,8 +46,9 @@ final class StoredElections implements ElectionStore {
     }
 
     /**
-     * Stores the first configuration when it is given, because later ones are announced before they hold. The agent has
-     * promised nothing in it yet, and each promise is stored together with it. So there is no need to wait for the disk here.
+     * Saves the founding configuration on first use, because later ones are announced before they take effect. This
+     * does not wait for the disk: the agent has promised nothing yet, and every promise is saved together with the
+     * configuration.
      */
     @Override
     public HardState kept(long group, Configuration founding) {
@@ -66,7 +67,7 @@ final class StoredElections implements ElectionStore {
     @Override
     public boolean keep(long group, long term, long vote) {
         synchronized (lock) {
-            HardState before = known(group);
+            HardState before = stored(group);
             if (!groups.containsKey(group) || before.term() != term || before.vote() != vote) {
                 write(group, new HardState(term, vote, before.configuration(), before.abstains()));
             }
@@ -77,7 +78,7 @@ final class StoredElections implements ElectionStore {
     @Override
     public boolean keep(long group, Configuration configuration) {
         synchronized (lock) {
-            HardState before = known(group);
+            HardState before = stored(group);
             if (!groups.containsKey(group) || !before.configuration().equals(configuration)) {
                 write(group, new HardState(before.term(), before.vote(), configuration, before.abstains()));
             }
@@ -103,7 +104,7 @@ return in.isWhole() ? group : 0;
         }
     }
 
-    private HardState known(long group) {
+    private HardState stored(long group) {
         byte[] bytes = groups.get(group);
         return bytes == null ? LOST : read(bytes);
     }
@@ -112,7 +113,7 @@ return in.isWhole() ? group : 0;
         Configuration configuration = kept.configuration();
         Ids members = configuration.members();
         RecordWriter out = new RecordWriter()
-                .u64(lastTurn() + 1)
+                .u64(lastSequence() + 1)
                 .u8(kept.abstains() ? 1 : 0)
                 .u64(kept.term())
                 .u64(kept.vote())
@@ -125,7 +126,7 @@ return in.isWhole() ? group : 0;
             out.u64(members.at(i));
         }
         groups.put(group, out.toArray());
-        forgetOldest();
+        evictOldest();
     }
 
     private static HardState read(byte[] bytes) {
@@ -150,21 +151,21 @@ return LOST;
 }
     }
 
-    private static long turn(byte[] bytes) {
+    private static long sequence(byte[] bytes) {
         return new RecordReader(Bytes.of(bytes)).u64();
     }
 
-    private long lastTurn() {
-        return groups.values().stream().mapToLong(StoredElections::turn).max().orElse(0);
+    private long lastSequence() {
+        return groups.values().stream().mapToLong(StoredElections::sequence).max().orElse(0);
     }
 
-    /** Reduces older groups to their membership, and removes the oldest. */
-    private void forgetOldest() {
+    /** Reduces older groups to their sequence number, and removes the oldest. */
+    private void evictOldest() {
         if (groups.size() <= WHOLE_MAX) {
             return;
         }
         List<Map.Entry<Long, byte[]>> latest = new ArrayList<>(groups.entrySet());
-        latest.sort(Comparator.comparingLong(entry -> -turn(entry.getValue())));
+        latest.sort(Comparator.comparingLong(entry -> -sequence(entry.getValue())));
         for (int i = WHOLE_MAX; i < latest.size(); i++) {
             long group = latest.get(i).getKey();
             byte[] bytes = latest.get(i).getValue();

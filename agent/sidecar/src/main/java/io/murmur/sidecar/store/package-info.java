@@ -1,7 +1,7 @@
 /**
- * What an agent keeps from one run to the next: its key pair, its incarnation, the versions it gave, its peers and its entries.
- * {@link io.murmur.sidecar.store.DiskStore} keeps them on a disk, {@link io.murmur.sidecar.store.EphemeralStore} only in
- * memory.
+ * What an agent persists across runs: its key pair, incarnation, last version, peers and entries.
+ * {@link io.murmur.sidecar.store.DiskStore} writes them to disk; {@link io.murmur.sidecar.store.EphemeralStore} has
+ * them only in memory.
  */
 @NullMarked
 package io.murmur.sidecar.store;

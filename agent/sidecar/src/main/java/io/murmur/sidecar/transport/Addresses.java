@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteOrder;
 
-/** Turns the kernel's addresses into the JDK's, and back. */
+/** Converts between the kernel's addresses and the JDK's. */
 public final class Addresses {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final long MAPPED = 0xFFFFL << 32;
@@ -17,7 +17,7 @@ public final class Addresses {
 
     private Addresses() {}
 
-    /** Returns a resolved address in the kernel's form. */
+    /** Converts a resolved socket address to the kernel's form. */
     public static Address of(InetSocketAddress socket) {
         byte[] bytes = socket.getAddress().getAddress();
         if (bytes.length == IPV4_BYTES) {
@@ -30,33 +30,33 @@ public final class Addresses {
         return new Address((long) LONGS.get(bytes, 0), (long) LONGS.get(bytes, 8), socket.getPort());
     }
 
-    /** Returns an address in the JDK's form. */
+    /** Converts an address to the JDK's form. */
     public static InetSocketAddress socket(Address address) {
         byte[] bytes = new byte[16];
         LONGS.set(bytes, 0, address.high());
         LONGS.set(bytes, 8, address.low());
         try {
-            // the JDK turns a mapped IPv4 address into an IPv4 address by itself
+            // the JDK converts an IPv4-mapped address to IPv4
             return new InetSocketAddress(InetAddress.getByAddress(bytes), address.port());
         } catch (UnknownHostException impossible) {
-            throw new IllegalStateException("16 bytes are an address", impossible);
+            throw new IllegalStateException("16 bytes are always a valid address", impossible);
         }
     }
 
     /**
-     * Whether an address means something only together with a network interface (RFC 4007, section 6), so that an agent
-     * cannot tell it to others.
+     * Returns whether an address is meaningful only with a zone index (RFC 4007, section 6), and so cannot be
+     * advertised.
      */
     public static boolean needsZone(InetAddress address) {
         return address instanceof Inet6Address && address.isLinkLocalAddress();
     }
 
-    /** Writes an address for people, as {@code host:port}, with IPv6 hosts in brackets. */
+    /** Formats an address as {@code host:port}, with an IPv6 host in brackets. */
     public static String text(Address address) {
         return text(socket(address));
     }
 
-    /** Writes a resolved address for people. */
+    /** Formats a resolved socket address likewise. */
     public static String text(InetSocketAddress socket) {
         String text = socket.getAddress().getHostAddress();
         return (text.indexOf(':') < 0 ? text : "[" + text + "]") + ":" + socket.getPort();

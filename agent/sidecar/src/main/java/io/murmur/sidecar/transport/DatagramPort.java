@@ -15,19 +15,19 @@ import io.netty.channel.socket.DatagramPacket;
 import java.net.InetSocketAddress;
 
 /**
- * One UDP socket on one event loop. Datagrams are gathered while the loop works and go out in one batch when it is told
- * to {@link #flush}. All but {@link #close} is for the loop's thread.
+ * One UDP socket on one event loop. Outgoing datagrams are queued, and sent in one batch by {@link #flush}. Sending is
+ * confined to the event loop, where {@link #open} and {@link #close} must not be called.
  */
 public final class DatagramPort implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(DatagramPort.class.getName());
 
-    /** A longer datagram is cut when it is received, and then fails to open. */
+    /** A longer datagram is truncated on receipt, and then fails authentication. */
     private static final int RECEIVE_BYTES_MAX = 2_048;
-    /** Datagrams that one system call may fetch. */
+    /** The maximum number of datagrams per receive system call. */
     private static final int BATCH = 32;
 
     private static final int READS_MAX = 256;
-    /** Datagrams that wait for the system, at most. */
+    /** The capacity of the send queue, in datagrams. */
     private static final int QUEUE_MAX = 16_384;
 
     private final DatagramChannel channel;
@@ -36,20 +36,20 @@ public final class DatagramPort implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Takes the datagrams that arrive, on the loop's thread. */
+    /** Receives datagrams on the event loop. */
     public interface Receiver {
-        /** A datagram arrived; its bytes are valid during the call only. */
+        /** Called for each datagram. The bytes are valid only during the call. */
         void received(InetSocketAddress from, byte[] bytes, int offset, int length);
 
-        /** All datagrams that had arrived were handed over. */
+        /** Called after the last datagram of a read batch. */
         void drained();
     }
 
     /**
      * Opens a socket and waits until it is bound.
      *
-     * @param receiveBytes wanted size of the operating system's receive buffer
-     * @param sendBytes wanted size of its send buffer
+     * @param receiveBytes the requested size of the socket's receive buffer
+     * @param sendBytes the requested size of its send buffer
      */
     public static DatagramPort open(
             Sockets sockets, EventLoop loop, InetSocketAddress bind, int receiveBytes, int sendBytes, Receiver receiver)
@@ -59,7 +59,7 @@ public final class DatagramPort implements AutoCloseable {
                 .channelFactory(EventLoops.channels(sockets))
                 .option(ChannelOption.SO_RCVBUF, receiveBytes)
                 .option(ChannelOption.SO_SNDBUF, sendBytes)
-                .handler(new Intake(receiver));
+                .handler(new InboundHandler(receiver));
         if (EventLoops.resolved(sockets) == Sockets.EPOLL) {
             bootstrap.option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, RECEIVE_BYTES_MAX);
             bootstrap.option(ChannelOption.RECVBUF_ALLOCATOR, allocator(RECEIVE_BYTES_MAX * BATCH));
@@ -81,12 +81,12 @@ public final class DatagramPort implements AutoCloseable {
         return allocator;
     }
 
-    /** Where the socket is bound. */
+    /** Returns the local address. */
     public InetSocketAddress bound() {
         return channel.localAddress();
     }
 
-    /** Queues a datagram. Returns false if it is dropped, because too many earlier ones still wait for the system. */
+    /** Queues a datagram. Returns false if it is dropped because the queue is full or the socket is closed. */
     public boolean send(InetSocketAddress to, byte[] bytes, int offset, int length) {
         if (!channel.isActive() || channel.unsafe().outboundBuffer().size() >= QUEUE_MAX) {
             return false;
@@ -97,7 +97,7 @@ public final class DatagramPort implements AutoCloseable {
         return true;
     }
 
-    /** Hands all queued datagrams to the operating system. */
+    /** Passes all queued datagrams to the operating system. */
     public void flush() {
         channel.flush();
     }
@@ -108,11 +108,11 @@ public final class DatagramPort implements AutoCloseable {
         channel.close().syncUninterruptibly();
     }
 
-    private static final class Intake extends SimpleChannelInboundHandler<DatagramPacket> {
+    private static final class InboundHandler extends SimpleChannelInboundHandler<DatagramPacket> {
         private final Receiver receiver;
         private final byte[] bytes = new byte[RECEIVE_BYTES_MAX];
 
-        Intake(Receiver receiver) {
+        InboundHandler(Receiver receiver) {
             this.receiver = receiver;
         }
 
@@ -131,8 +131,8 @@ public final class DatagramPort implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            // the socket reports that an earlier datagram was lost or too long, as UDP allows
-            LOG.log(System.Logger.Level.DEBUG, "the socket reports", cause);
+            // an earlier datagram was undeliverable or too long, which is normal for UDP
+            LOG.log(System.Logger.Level.DEBUG, "UDP socket error", cause);
         }
     }
 }

@@ -23,12 +23,12 @@ import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
-/** Makes event loops and channels for the system interface that a configuration names. */
+/** Creates event loops and channels for the configured transport, NIO or epoll. */
 public final class EventLoops {
     static {
-        // Netty would find SLF4J, which only the ledger needs, and load it in every agent.
+        // Otherwise Netty finds SLF4J, which only the ledger needs, and loads it in every agent.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
-        // Netty names its channels after a network card. Without a card but loopback it would log a warning.
+        // Netty derives channel ids from a MAC address, and logs a warning on a machine that has only loopback.
         String machine = "io.netty.machineId";
         if (System.getProperty(machine) == null) {
             System.setProperty(machine, "00:00:00:00:00:00:00:01");
@@ -37,7 +37,7 @@ public final class EventLoops {
 
     private EventLoops() {}
 
-    /** Returns what is used on this machine: {@link Sockets#NIO} or {@link Sockets#EPOLL}. */
+    /** Resolves {@code auto} to {@link Sockets#NIO} or {@link Sockets#EPOLL} for this machine. */
     public static Sockets resolved(Sockets wanted) {
         return switch (wanted) {
             case AUTO -> Epoll.isAvailable() ? Sockets.EPOLL : Sockets.NIO;
@@ -45,7 +45,7 @@ public final class EventLoops {
         };
     }
 
-    /** Makes event loops for these sockets. */
+    /** Creates an event loop group of daemon threads. */
     public static EventLoopGroup of(Sockets sockets, int threads, String name) {
         DefaultThreadFactory factory = new DefaultThreadFactory(name, true);
         return new Loops(
@@ -55,8 +55,8 @@ public final class EventLoops {
     }
 
     /**
-     * Event loops that look for datagrams every few milliseconds. By default Netty runs waiting tasks for up to a second before
-     * that, and then an agent with many writers would not answer probes in time.
+     * Event loops that poll for I/O every few milliseconds. By default Netty runs queued tasks for up to a second
+     * first, so an agent with many writers would respond to probes too late.
      */
     private static final class Loops extends MultiThreadIoEventLoopGroup {
         private static final int TASKS_MAX = Integer.MAX_VALUE;
@@ -73,12 +73,12 @@ public final class EventLoops {
         }
     }
 
-    /** Returns what makes sockets that accept connections. */
+    /** Returns a factory of TCP server channels. */
     public static ChannelFactory<ServerSocketChannel> listeners(Sockets sockets) {
         return resolved(sockets) == Sockets.EPOLL ? EpollServerSocketChannel::new : NioServerSocketChannel::new;
     }
 
-    /** Returns what makes sockets for datagrams. */
+    /** Returns a factory of UDP channels. */
     public static ChannelFactory<DatagramChannel> channels(Sockets sockets) {
         return resolved(sockets) == Sockets.EPOLL ? EpollDatagramChannel::new : NioDatagramChannel::new;
     }

@@ -18,35 +18,35 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The network interfaces of this machine, and its routes to other machines.
+ * This machine's network interfaces and routes.
  *
- * @param links the interfaces that are up, without loopback
- * @param ways finds the address from which a datagram would leave
+ * @param links the interfaces that are up, except loopback
+ * @param ways looks up the source address for a destination
  */
 public record Links(List<Link> links, Ways ways) {
-    /** Linux's table of routes: interface, destination, gateway, flags, two counts, metric, mask. */
+    /** Linux's routing table. Columns: interface, destination, gateway, flags, two counters, metric, mask. */
     private static final Path ROUTES = Path.of("/proc/net/route");
 
     private static final int METRIC = 6;
     private static final int MASK = 7;
 
-    /** Interfaces of containers and virtual machines. Every host has them with the same addresses. */
-    private static final Pattern SAME_EVERYWHERE = Pattern.compile(
+    /** Container and VM interfaces, whose addresses are the same on every host. */
+    private static final Pattern VIRTUAL = Pattern.compile(
             "(docker|br-|veth|virbr|podman|cni|cbr|cali|cilium|flannel|kube|lxcbr|lxdbr|lxc|vnet|vmnet|vboxnet|weave).*");
 
     /**
      * A network interface.
      *
-     * @param addresses its addresses, the system's first one first
+     * @param addresses in the order that the system lists them
      */
     public record Link(String name, int index, List<InetAddress> addresses) {}
 
-    /** Finds the address of this machine from which a datagram would leave. */
+    /** Looks up the local address from which a datagram to a destination would be sent. */
     public interface Ways {
         Optional<InetAddress> from(InetSocketAddress to);
     }
 
-    /** Reads the interfaces as they are now. */
+    /** Reads the current interfaces. */
     public static Links now() {
         List<Link> links = new ArrayList<>();
         try (Stream<NetworkInterface> all = NetworkInterface.networkInterfaces()) {
@@ -59,16 +59,15 @@ public record Links(List<Link> links, Ways ways) {
                 }
             }
         } catch (SocketException e) {
-            // this system does not list its interfaces
+            // this system cannot list its interfaces
             return new Links(List.of(), Links::route);
         }
         return new Links(inOrder(links, routes()), Links::route);
     }
 
     /**
-     * Returns the interfaces by which other machines may reach this one, the likeliest first. Those with a default route come
-     * first, the cheapest route before others. The rest follow in the order in which they were made. Interfaces that every host
-     * has are left out.
+     * Orders interfaces by how likely other machines are to reach them: those with a default route first, by metric,
+     * then the rest by index. Container and VM interfaces are omitted unless they have a default route.
      *
      * @param routes the lines of {@code /proc/net/route}
      */
@@ -81,7 +80,7 @@ public record Links(List<Link> links, Ways ways) {
                 .toList();
         return links.stream()
                 .filter(link -> defaults.contains(link.name)
-                        || !SAME_EVERYWHERE.matcher(link.name).matches())
+                        || !VIRTUAL.matcher(link.name).matches())
                 .sorted(Comparator.comparingInt((Link link) -> Math.floorMod(defaults.indexOf(link.name), 1 << 16))
                         .thenComparingInt(Link::index))
                 .toList();
@@ -95,7 +94,7 @@ public record Links(List<Link> links, Ways ways) {
         }
     }
 
-    /** Asks the system for a route. Connecting a UDP socket sends nothing. */
+    /** Looks up a route by connecting a UDP socket, which sends nothing. */
     private static Optional<InetAddress> route(InetSocketAddress to) {
         try (DatagramChannel socket = DatagramChannel.open()) {
             socket.connect(to);

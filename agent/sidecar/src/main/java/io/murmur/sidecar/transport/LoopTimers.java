@@ -9,12 +9,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timers of one agent: a binary heap of deadlines and tokens in two arrays, and one timer of the event loop for the
- * earliest of them. The kernel asks for many short timers and never cancels one, so a timer must not cost an object.
- * Belongs to the loop's thread.
+ * One agent's timers: a binary heap of deadlines and tokens in two arrays, with a single event loop timer for the
+ * earliest. The kernel sets many short timers and never cancels one, so a timer must not allocate. Confined to the
+ * event loop.
  */
 public final class LoopTimers {
-    /** A timer that is due within this time is not worth another timer of the loop. */
+    /** Timers due within this time of each other share one event loop timer. */
     private static final long SLACK_NANOS = 20_000;
 
     private final EventLoop loop;
@@ -29,9 +29,9 @@ public final class LoopTimers {
     private boolean stopped;
 
     /**
-     * Begins without timers.
+     * Creates an empty heap.
      *
-     * @param fire called with each token whose time has come
+     * @param fire called with the token of each timer that is due
      * @param afterwards called once after each batch of such calls
      */
     public LoopTimers(EventLoop loop, LongSupplier clock, LongConsumer fire, Runnable afterwards) {
@@ -41,26 +41,26 @@ public final class LoopTimers {
         this.afterwards = afterwards;
     }
 
-    /** Calls back with the token once {@code delayNanos}, at least 0, have passed. */
+    /** Fires the token after {@code delayNanos}, which must not be negative. */
     public void add(long delayNanos, long token) {
         long deadline = clock.getAsLong() + delayNanos;
         push(deadline, token);
         arm();
     }
 
-    /** Forgets all timers, and takes no new ones. */
+    /** Cancels all timers, and ignores new ones. */
     public void stop() {
         stopped = true;
         clear();
     }
 
-    /** Forgets the timers that are set. */
+    /** Cancels the pending timers. */
     public void clear() {
         size = 0;
         disarm();
     }
 
-    /** Waits anew for the earliest timer, because the loop's own clock stood still while the machine slept. */
+    /** Rearms the earliest timer after a suspend, during which the event loop's clock stood still. */
     public void wake() {
         disarm();
         arm();
@@ -86,7 +86,7 @@ public final class LoopTimers {
 
     private void fireDue() {
         armed = null;
-        // timers that these calls add must not arm the loop one by one
+        // timers added by the callbacks must not each rearm the event loop timer
         armedNanos = Long.MIN_VALUE;
         long until = clock.getAsLong() + SLACK_NANOS;
         while (size > 0 && deadlines[0] <= until) {
@@ -102,13 +102,13 @@ public final class LoopTimers {
             deadlines = Arrays.copyOf(deadlines, 2 * size);
             tokens = Arrays.copyOf(tokens, 2 * size);
         }
-        int place = size++;
-        while (place > 0 && deadlines[(place - 1) / 2] > deadline) {
-            move((place - 1) / 2, place);
-            place = (place - 1) / 2;
+        int index = size++;
+        while (index > 0 && deadlines[(index - 1) / 2] > deadline) {
+            move((index - 1) / 2, index);
+            index = (index - 1) / 2;
         }
-        deadlines[place] = deadline;
-        tokens[place] = token;
+        deadlines[index] = deadline;
+        tokens[index] = token;
     }
 
     private long pop() {
@@ -116,19 +116,19 @@ public final class LoopTimers {
         size--;
         long deadline = deadlines[size];
         long last = tokens[size];
-        int place = 0;
-        for (int child = 1; child < size; child = 2 * place + 1) {
+        int index = 0;
+        for (int child = 1; child < size; child = 2 * index + 1) {
             if (child + 1 < size && deadlines[child + 1] < deadlines[child]) {
                 child++;
             }
             if (deadlines[child] >= deadline) {
                 break;
             }
-            move(child, place);
-            place = child;
+            move(child, index);
+            index = child;
         }
-        deadlines[place] = deadline;
-        tokens[place] = last;
+        deadlines[index] = deadline;
+        tokens[index] = last;
         return token;
     }
 

@@ -5,21 +5,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The clocks of a machine. Each of them tells something that the others do not. */
+/** A machine's three clocks: monotonic, wall and uptime. Comparing them reveals suspends and wall-clock steps. */
 interface MachineClocks {
-    /** The {@link #uptimeNanos} of a system that does not tell it. */
+    /** The {@link #uptimeNanos} of a system that does not report it. */
     long UNKNOWN = -1;
 
-    /** Nanoseconds since some moment. It never goes back, and on most systems it stands still while the machine sleeps. */
+    /** Returns monotonic nanoseconds since an arbitrary origin. On most systems this clock stops during a suspend. */
     long awakeNanos();
 
-    /** Milliseconds since the Unix epoch, by a clock that people and time servers set. */
+    /** Returns milliseconds since the Unix epoch, by a clock that operators and NTP may step. */
     long wallMillis();
 
-    /** Nanoseconds since the machine started, with the time that it slept; or {@link #UNKNOWN}. To a hundredth of a second. */
+    /** Returns nanoseconds since boot, including suspends, with a resolution of 10 ms; or {@link #UNKNOWN}. */
     long uptimeNanos();
 
-    /** Returns the clocks of this machine. Only Linux tells how long it slept. */
+    /** Returns this machine's clocks. Only Linux reports its uptime. */
     static MachineClocks system() {
         return new MachineClocks() {
             private static final Path UPTIME = Path.of("/proc/uptime");

@@ -1,7 +1,7 @@
 /**
- * Datagrams, timers and clocks. {@link io.murmur.sidecar.transport.DatagramPort} is a socket on an event loop, {@link
- * io.murmur.sidecar.transport.LoopTimers} holds the timers of the same loop, and {@link
- * io.murmur.sidecar.transport.WallClock} gives a time that never goes back. Nothing here knows what a datagram says.
+ * UDP sockets, timers and clocks. {@link io.murmur.sidecar.transport.DatagramPort} is a socket on an event loop,
+ * {@link io.murmur.sidecar.transport.LoopTimers} runs timers on the same loop, and
+ * {@link io.murmur.sidecar.transport.WallClock} provides monotonic time. Nothing here parses a datagram.
  */
 @NullMarked
 package io.murmur.sidecar.transport;

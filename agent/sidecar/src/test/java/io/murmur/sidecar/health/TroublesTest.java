@@ -17,11 +17,11 @@ final class TroublesTest {
     private final Troubles troubles = new Troubles();
 
     @Test
-    void aTroubleLastsUntilItEnds() {
+    void aTroubleStaysActiveUntilItIsCleared() {
         troubles.begin(Trouble.STORE, "the disk is full");
         troubles.begin(Trouble.STORE, "the disk is read-only");
         assertEquals(List.of(new Report(Trouble.STORE, "the disk is read-only")), troubles.now());
-        assertTrue(troubles.ready(), "the agent still answers its application");
+        assertTrue(troubles.ready(), "the agent still serves its application");
         troubles.end(Trouble.STORE, "the disk is written again");
         assertEquals(List.of(), troubles.now());
     }
@@ -47,7 +47,7 @@ final class TroublesTest {
         assertEquals(List.of("full", "saved again"), lines.seen);
     }
 
-    /** Remembers what is logged. */
+    /** Captures log messages. */
     private static final class Lines extends Handler {
         private final List<String> seen = new CopyOnWriteArrayList<>();
 

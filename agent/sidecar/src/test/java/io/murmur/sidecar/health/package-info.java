@@ -1,4 +1,4 @@
-/** Tests of what an agent says is wrong with it. */
+/** Tests of an agent's troubles. */
 @NullMarked
 package io.murmur.sidecar.health;
 

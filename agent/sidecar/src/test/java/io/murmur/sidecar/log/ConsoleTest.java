@@ -36,7 +36,7 @@ class ConsoleTest {
     }
 
     @Test
-    void tellsTimeLevelAndMessageInOneLine() {
+    void printsTimeLevelAndMessageOnOneLine() {
         try (Console console = console(LogFormat.PLAIN, LogLevel.INFO)) {
             console.publish(line(Level.WARNING, "{0} is dead", "ben"));
             console.publish(line(Level.FINE, "not wanted"));
@@ -47,11 +47,11 @@ class ConsoleTest {
     }
 
     @Test
-    void aFaultWithItsTraceIsOneLineAndNobodysNameMakesASecondOne() {
+    void neitherAStackTraceNorAMemberNameAddsASecondLine() {
         try (Console console = console(LogFormat.PLAIN, LogLevel.INFO)) {
-            LogRecord fault = line(Level.SEVERE, "the kernel failed");
-            fault.setThrown(new IllegalStateException("wrapped", new IllegalArgumentException("two\nlines")));
-            console.publish(fault);
+            LogRecord error = line(Level.SEVERE, "the kernel failed");
+            error.setThrown(new IllegalStateException("wrapped", new IllegalArgumentException("two\nlines")));
+            console.publish(error);
             console.publish(line(Level.INFO, "{0} joined", "eve\r\n2026 ERROR forged\u001b[31m"));
         }
         assertEquals(2, printed().size(), out.toString());
@@ -61,7 +61,7 @@ class ConsoleTest {
     }
 
     @Test
-    void theSameLineIsToldOnceAMinuteWithHowOftenItCame() {
+    void aRepeatedLineIsPrintedOnceAMinuteWithItsCount() {
         try (Console console = console(LogFormat.PLAIN, LogLevel.INFO)) {
             for (int i = 0; i < 300; i++) {
                 console.publish(line(Level.SEVERE, "the disk is full"));
@@ -77,7 +77,7 @@ class ConsoleTest {
     }
 
     @Test
-    void linesThatDifferInAParameterOnlyAreFewAMinute() {
+    void linesThatDifferOnlyInAParameterAreRateLimited() {
         try (Console console = console(LogFormat.PLAIN, LogLevel.INFO)) {
             for (int i = 0; i < 1_000; i++) {
                 console.publish(line(Level.WARNING, "{0} does not answer", "agent" + i));
@@ -89,25 +89,25 @@ class ConsoleTest {
     }
 
     @Test
-    void manyKindsOfLinesAreNotRememberedForEver() {
+    void theNumberOfOpenWindowsIsBounded() {
         try (Console console = console(LogFormat.PLAIN, LogLevel.INFO)) {
             for (int i = 0; i < 3 * RepeatFilter.KINDS_MAX; i++) {
                 console.publish(line(Level.INFO, "kind " + i));
                 console.publish(line(Level.INFO, "kind " + i));
             }
-            long told = printed().stream()
+            long summaries = printed().stream()
                     .filter(line -> line.contains("1 more line like"))
                     .count();
-            assertTrue(told >= 2 * RepeatFilter.KINDS_MAX - 1, told + " of them told early");
+            assertTrue(summaries >= 2 * RepeatFilter.KINDS_MAX - 1, summaries + " windows closed early");
         }
     }
 
     @Test
-    void jsonIsOneObjectALineWithWhatWasThrown() throws Exception {
+    void jsonIsOneObjectPerLineAndIncludesTheException() throws Exception {
         try (Console console = console(LogFormat.JSON, LogLevel.DEBUG)) {
-            LogRecord fault = line(Level.FINE, "a \"quoted\" {0}", "thing\n");
-            fault.setThrown(new IllegalStateException("broken"));
-            console.publish(fault);
+            LogRecord error = line(Level.FINE, "a \"quoted\" {0}", "thing\n");
+            error.setThrown(new IllegalStateException("broken"));
+            console.publish(error);
         }
         assertEquals(1, printed().size(), out.toString());
         JsonNode line = new ObjectMapper().readTree(printed().getFirst());

@@ -19,37 +19,37 @@ class CutOffWatchTest {
 
     private static View view(Status other, Lifecycle lifecycle) {
         Member self = new Member(1, new Address(0, 1, 1), 1, Status.ALIVE, "ada");
-        Member mate = new Member(2, new Address(0, 2, 1), 1, other, "ben");
-        return new View(EMPTY, EMPTY, Roster.of(List.of(self, mate)), List.of(), lifecycle, 0, KeyEnds.NONE, null);
+        Member peer = new Member(2, new Address(0, 2, 1), 1, other, "ben");
+        return new View(EMPTY, EMPTY, Roster.of(List.of(self, peer)), List.of(), lifecycle, 0, KeyEnds.NONE, null);
     }
 
     @Test
-    void anAgentThatHearsNobodyAnyMoreSaysSoOnceAndOnceThatItDoesAgain() {
-        CutOffWatch horizon = new CutOffWatch();
+    void logsOnceWhenCutOffAndOnceWhenReconnected() {
+        CutOffWatch watch = new CutOffWatch();
         try (Lines lines = new Lines(CutOffWatch.class)) {
-            horizon.look(view(Status.ALIVE, Lifecycle.READY));
+            watch.look(view(Status.ALIVE, Lifecycle.READY));
             for (int i = 0; i < 3 * CutOffWatch.LOOKS; i++) {
-                horizon.look(view(Status.DEAD, Lifecycle.READY));
+                watch.look(view(Status.DEAD, Lifecycle.READY));
             }
-            horizon.look(view(Status.ALIVE, Lifecycle.READY));
-            horizon.look(view(Status.ALIVE, Lifecycle.READY));
+            watch.look(view(Status.ALIVE, Lifecycle.READY));
+            watch.look(view(Status.ALIVE, Lifecycle.READY));
             assertEquals(
                     List.of(
-                            "WARNING this agent is cut off from the swarm: no other member answers any more",
-                            "INFO this agent is in touch with the swarm again"),
+                            "WARNING this agent is cut off from the swarm: no other member responds; check the network",
+                            "INFO this agent has reconnected to the swarm"),
                     lines.seen());
         }
     }
 
     @Test
-    void whoIsLeftAloneByOthersThatLeaveOrLeavesItselfIsNotCutOff() {
-        CutOffWatch horizon = new CutOffWatch();
+    void anAgentIsNotCutOffWhenItOrItsPeersLeave() {
+        CutOffWatch watch = new CutOffWatch();
         try (Lines lines = new Lines(CutOffWatch.class)) {
             for (int i = 0; i < 3 * CutOffWatch.LOOKS; i++) {
-                horizon.look(view(Status.LEFT, Lifecycle.READY));
+                watch.look(view(Status.LEFT, Lifecycle.READY));
             }
             for (int i = 0; i < 3 * CutOffWatch.LOOKS; i++) {
-                horizon.look(view(Status.DEAD, Lifecycle.LEAVING));
+                watch.look(view(Status.DEAD, Lifecycle.LEAVING));
             }
             assertEquals(List.of(), lines.seen());
         }

@@ -44,7 +44,7 @@ class DecisionLinesTest {
         return new AskedQuestion(id, Bytes.NONE, new Question(text, Question.YES_OR_NO, 0), ADA);
     }
 
-    private static DecisionView known(String openText) {
+    private static DecisionView view(String openText) {
         Epoch epoch =
                 Epoch.named(null, 0, Hash.ZERO, WeightRule.BALANCED, List.of(new Nominee(BEN, 1, "ben")), new Hasher());
         return new DecisionView(
@@ -56,8 +56,8 @@ class DecisionLinesTest {
                 Map.of());
     }
 
-    private void log(DecisionView known, DecisionEvent event) {
-        new DecisionLines(known, id -> id == ADA ? "ada" : id == OwnerKey.idOf(BEN) ? "ben" : "?").log(event);
+    private void log(DecisionView view, DecisionEvent event) {
+        new DecisionLines(view, id -> id == ADA ? "ada" : id == OwnerKey.idOf(BEN) ? "ben" : "?").log(event);
     }
 
     private static DecisionEvent decided(Hash question, QuestionOutcome outcome, int choice) {
@@ -65,26 +65,26 @@ class DecisionLinesTest {
     }
 
     @Test
-    void aQuestionIsALineWhenItIsAskedAndOneWhenItEnds() {
-        DecisionView known = known("roll out v3");
-        log(known, new DecisionEvent.Asked(OPEN, ADA));
-        log(known, decided(CLOSED, QuestionOutcome.DECIDED, 2));
-        log(known, decided(CLOSED, QuestionOutcome.NO_QUORUM, 0));
-        log(known, decided(CLOSED, QuestionOutcome.CANCELLED, 0));
-        log(known, decided(UNKNOWN, QuestionOutcome.DECIDED, 2));
+    void logsAQuestionWhenItIsAskedAndWhenItCloses() {
+        DecisionView view = view("roll out v3");
+        log(view, new DecisionEvent.Asked(OPEN, ADA));
+        log(view, decided(CLOSED, QuestionOutcome.DECIDED, 2));
+        log(view, decided(CLOSED, QuestionOutcome.NO_QUORUM, 0));
+        log(view, decided(CLOSED, QuestionOutcome.CANCELLED, 0));
+        log(view, decided(UNKNOWN, QuestionOutcome.DECIDED, 2));
         assertEquals(
                 List.of(
                         "INFO ada asks: roll out v3 (question 61140b37a5c2)",
                         "INFO the voters chose reject: roll out v2 (question 700000000000)",
-                        "INFO the voters chose nothing, since no answer had a quorum: roll out v2 (question 700000000000)",
-                        "INFO a question was taken back: roll out v2 (question 700000000000)",
+                        "INFO no choice reached a quorum: roll out v2 (question 700000000000)",
+                        "INFO a question was cancelled: roll out v2 (question 700000000000)",
                         "INFO the voters chose answer 2: question 500000000000"),
                 lines.seen());
     }
 
     @Test
-    void aTextIsShortenedToOneLine() {
-        log(known("roll\n out" + " and on".repeat(20)), new DecisionEvent.Asked(OPEN, ADA));
+    void truncatesAQuestionToOneLine() {
+        log(view("roll\n out" + " and on".repeat(20)), new DecisionEvent.Asked(OPEN, ADA));
         assertEquals(
                 List.of(
                         "INFO ada asks: roll  out and on and on and on and on and on and on and on … (question 61140b37a5c2)"),
@@ -93,7 +93,7 @@ class DecisionLinesTest {
 
     @Test
     void aVoterThatSignsTwoAnswersIsNamedInAWarning() {
-        log(known("roll out v3"), new DecisionEvent.Contradicted(Evidence.Lie.ANSWERS, OwnerKey.idOf(BEN)));
+        log(view("roll out v3"), new DecisionEvent.Contradicted(Evidence.Lie.ANSWERS, OwnerKey.idOf(BEN)));
         assertEquals(
                 List.of("WARNING voter ben signed two answers to one question, so it loses its vote for a week:"
                         + " its key was copied, or it lies"),
@@ -101,15 +101,15 @@ class DecisionLinesTest {
     }
 
     @Test
-    void onlyAVoterIsToldThatItIsOne() {
+    void logsOnlyChangesOfThisAgentsVoterStatus() {
         log(DecisionView.NONE, new DecisionEvent.EpochBegan(0, 7, false, false));
         log(DecisionView.NONE, new DecisionEvent.EpochBegan(0, 7, true, false));
         log(DecisionView.NONE, new DecisionEvent.EpochBegan(1, 6, true, true));
         log(DecisionView.NONE, new DecisionEvent.EpochBegan(2, 5, false, true));
         assertEquals(
                 List.of(
-                        "INFO this agent is a voter from now on, one of 7",
-                        "WARNING this agent has no vote any more; `murmur voters` says why"),
+                        "INFO this agent is now one of 7 voters",
+                        "WARNING this agent is no longer a voter; `murmur voters` shows why"),
                 lines.seen());
     }
 }

@@ -16,35 +16,35 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class IsolationWatchTest {
-    private static final InetSocketAddress STRANGER = new InetSocketAddress(InetAddress.getLoopbackAddress(), 7956);
+    private static final InetSocketAddress NON_MEMBER = new InetSocketAddress(InetAddress.getLoopbackAddress(), 7956);
 
     private final Troubles troubles = new Troubles();
     private long now = 1;
-    private final IsolationWatch contact =
+    private final IsolationWatch watch =
             new IsolationWatch(List.of(new HostPort("seed.example", 7946)), troubles, () -> now);
 
     private List<Trouble> kinds() {
-        contact.look();
+        watch.look();
         return troubles.now().stream().map(Report::trouble).toList();
     }
 
     @Test
-    void seedsThatDoNotAnswerAreATroubleUntilOneDoes() {
-        contact.event(new Event.LifecycleChanged(Lifecycle.JOINING));
+    void silentSeedsAreATroubleUntilOneResponds() {
+        watch.event(new Event.LifecycleChanged(Lifecycle.JOINING));
         assertEquals(List.of(), kinds());
         now += IsolationWatch.SILENCE_NANOS;
         assertEquals(List.of(Trouble.SEEDS), kinds());
         String reason = troubles.now().iterator().next().reason();
         assertTrue(reason.contains("seed.example:7946"), reason);
-        contact.event(new Event.LifecycleChanged(Lifecycle.READY));
+        watch.event(new Event.LifecycleChanged(Lifecycle.READY));
         assertEquals(List.of(), kinds());
     }
 
     @Test
     void agentsWithAnotherKeyAreATroubleUntilTheyAreSilent() {
         for (int i = 0; i < IsolationWatch.CALLS; i++) {
-            assertEquals(List.of(), kinds(), "a single datagram may be anybody's");
-            contact.unopened(Opening.OTHER_KEY, STRANGER);
+            assertEquals(List.of(), kinds(), "a single datagram may be stray traffic");
+            watch.unopened(Opening.OTHER_KEY, NON_MEMBER);
         }
         assertEquals(List.of(Trouble.KEY), kinds());
         String reason = troubles.now().iterator().next().reason();
@@ -54,9 +54,9 @@ class IsolationWatchTest {
     }
 
     @Test
-    void agentsOfAVersionThatIsRefusedAreATrouble() {
+    void aRejectedEnvelopeVersionIsATrouble() {
         for (int i = 0; i < IsolationWatch.CALLS; i++) {
-            contact.unopened(Opening.OTHER_VERSION, STRANGER);
+            watch.unopened(Opening.OTHER_VERSION, NON_MEMBER);
         }
         assertEquals(List.of(Trouble.KEY), kinds());
         String reason = troubles.now().iterator().next().reason();
@@ -64,10 +64,10 @@ class IsolationWatchTest {
     }
 
     @Test
-    void noiseIsNobodysKey() {
+    void malformedAndReplayedDatagramsRaiseNoTrouble() {
         for (int i = 0; i < 100; i++) {
-            contact.unopened(Opening.MALFORMED, STRANGER);
-            contact.unopened(Opening.REPLAYED, STRANGER);
+            watch.unopened(Opening.MALFORMED, NON_MEMBER);
+            watch.unopened(Opening.REPLAYED, NON_MEMBER);
         }
         assertEquals(List.of(), kinds());
     }

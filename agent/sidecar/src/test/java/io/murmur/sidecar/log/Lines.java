@@ -9,7 +9,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
-/** Remembers what is logged below a name while it is open. */
+/** Captures a class's log until it is closed. */
 public final class Lines extends Handler implements AutoCloseable {
     private static final Formatter TEXT = new SimpleFormatter();
 
@@ -23,13 +23,13 @@ public final class Lines extends Handler implements AutoCloseable {
         logger.addHandler(this);
     }
 
-    /** Remembers lines of every level. */
+    /** Captures all levels. */
     public Lines all() {
         logger.setLevel(Level.ALL);
         return this;
     }
 
-    /** Level and message of each. */
+    /** Returns the level and message of each line. */
     public List<String> seen() {
         return List.copyOf(seen);
     }

@@ -16,26 +16,26 @@ import org.junit.jupiter.api.Test;
 
 class SwarmLogTest {
     private final Lines lines = new Lines(SwarmLog.class).all();
-    private final SwarmLog chronicle = new SwarmLog();
+    private final SwarmLog log = new SwarmLog();
 
     @AfterEach
     void close() {
         lines.close();
-        chronicle.close();
+        log.close();
     }
 
     private void change(int number, String name, Status status, @Nullable Status before) {
         Address address = new Address(0, 0xFFFF_0A00_0000L + number, 7946);
-        chronicle.event(new Event.MemberChanged(new Member(number, address, 1, status, name), before));
+        log.event(new Event.MemberChanged(new Member(number, address, 1, status, name), before));
     }
 
     @Test
-    void whatHappensToAMemberIsOneLineWithItsNameAndAddress() {
+    void logsEachTransitionWithTheMembersNameAndAddress() {
         change(2, "ben", Status.ALIVE, null);
         change(3, "cleo", Status.DEAD, Status.SUSPECT);
         change(4, "dan", Status.LEFT, Status.ALIVE);
         change(5, "eve", Status.ALIVE, Status.DEAD);
-        chronicle.close();
+        log.close();
         assertEquals(
                 List.of(
                         "INFO ben at 10.0.0.2:7946 joined",
@@ -46,20 +46,20 @@ class SwarmLogTest {
     }
 
     @Test
-    void thousandsThatDieAtOnceAreOneLine() {
+    void coalescesThousandsOfSimultaneousDeaths() {
         IntStream.rangeClosed(1, 5_000).forEach(i -> change(i, "agent" + i, Status.DEAD, Status.SUSPECT));
-        chronicle.close();
-        int said = lines.seen().size();
-        assertTrue(said <= 2, said + " lines");
+        log.close();
+        int logged = lines.seen().size();
+        assertTrue(logged <= 2, logged + " lines");
         assertTrue(lines.seen().getFirst().endsWith("are dead"), lines.seen().getFirst());
     }
 
     @Test
-    void anAgentThatJoinsTellsWhomItMetNotThatTheyJoined() {
-        chronicle.event(new Event.LifecycleChanged(Lifecycle.JOINING));
+    void aJoiningAgentDoesNotLogExistingMembersAsJoins() {
+        log.event(new Event.LifecycleChanged(Lifecycle.JOINING));
         IntStream.rangeClosed(1, 40).forEach(i -> change(i, "agent" + i, Status.ALIVE, null));
-        chronicle.event(new Event.LifecycleChanged(Lifecycle.READY));
-        chronicle.close();
+        log.event(new Event.LifecycleChanged(Lifecycle.READY));
+        log.close();
         assertEquals(
                 List.of(
                         "INFO this agent joined the swarm of 40 members (agent1 at 10.0.0.1:7946, agent2 at 10.0.0.2:7946,"

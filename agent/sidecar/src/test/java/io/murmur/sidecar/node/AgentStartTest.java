@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 
 class AgentStartTest {
     @Test
-    void everythingThatWasSavedIsRestoredWhateverTheLimitsAre() {
+    void restoresAllSavedEntriesDespiteLowerLimits() {
         restoresMoreThan(1 << 20);
     }
 
     @Test
     @Tag("campaign")
-    void soIsMoreThanTheDefaultLimitsAllow() {
+    void restoresMoreThanTheDefaultLimitsAllow() {
         restoresMoreThan(Limits.DEFAULT.stateBytesMax());
     }
 
@@ -50,9 +50,9 @@ class AgentStartTest {
         assertEquals(lower, restored.limits());
     }
 
-    /** Earlier releases took any member's write under such keys, and saved it. */
+    /** Earlier releases accepted and saved any member's write under an owned key. */
     @Test
-    void whatAnotherAgentWroteUnderAnOwnedKeyIsNotRestored() {
+    void dropsANonWritersEntryUnderAnOwnedKey() {
         Hasher hasher = new Hasher();
         byte[] key = OwnedName.of(List.of(new Writer(1, 1), new Writer(2, 2)), new byte[] {7})
                 .key();

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.node;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.config.Config;
 import io.murmur.config.ConfigDuration;
 import io.murmur.config.Sockets;
@@ -12,7 +14,7 @@ import io.murmur.sidecar.transport.Links;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CountDownLatch;import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,19 +25,19 @@ class BackgroundTasksIT {
     private Path directory = Path.of("");
 
     @Test
-    void anAgentIsSavedWhileANameServerDoesNotAnswer() throws InterruptedException, StoreException {
-        CountDownLatch asked = new CountDownLatch(1);
-        CountDownLatch answer = new CountDownLatch(1);
+    void keepsSavingWhileDnsResolutionBlocks() throws InterruptedException, StoreException {
+        CountDownLatch resolving = new CountDownLatch(1);
+        CountDownLatch resolved = new CountDownLatch(1);
         CountDownLatch saves = new CountDownLatch(3);
         try (Party party = new Party(Sockets.AUTO);
                 DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {
             Node node = party.join();
             BackgroundTasks tasks = new BackgroundTasks(store);
             tasks.soon(() -> {
-                asked.countDown();
-                join(answer);
+                resolving.countDown();
+                join(resolved);
             });
-            asked.await();
+            resolving.await();
             store.follow(() -> {
                 saves.countDown();
                 return node.view().holdings();
@@ -47,16 +49,16 @@ class BackgroundTasksIT {
                     new Seeds(List.of(), none),
                     AdvertisedAddress.of("", Addresses.socket(node.self().address()), none, Links.now()),
                     config);
-            saves.await();
+            assertTrue(saves.await(30, TimeUnit.SECONDS), "a blocked resolver must not delay saves");
             tasks.end();
         } finally {
-            answer.countDown();
+            resolved.countDown();
         }
     }
 
-    private static void join(CountDownLatch answer) {
+    private static void join(CountDownLatch resolved) {
         try {
-            answer.await();
+            resolved.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

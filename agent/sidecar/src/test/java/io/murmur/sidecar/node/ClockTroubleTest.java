@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ClockTroubleTest {
     @Test
-    void anAgentWithAWrongClockIsNotReadyAndSaysByHowMuch() {
+    void anAgentWithASkewedClockIsNotReadyAndReportsTheSkew() {
         Troubles troubles = new Troubles();
         ClockTrouble clock = new ClockTrouble(troubles);
         clock.event(new ClockChanged(ClockChange.SET, -120_000_000_000L));
@@ -20,7 +20,7 @@ class ClockTroubleTest {
         clock.event(new ClockChanged(ClockChange.DIFFERS, -120_000_000_000L));
         assertFalse(troubles.ready());
         assertEquals(
-                "this machine's clock is 120.0 s behind those of the other members: have time servers keep them right",
+                "this machine's clock is 120.0 s behind those of the other members: synchronise the clocks with NTP",
                 troubles.reason(Trouble.CLOCK));
         clock.event(new ClockChanged(ClockChange.AGREES, 0));
         assertTrue(troubles.ready());

@@ -17,25 +17,25 @@ class DecisionBoardTest {
     private final DecisionBoard board = new DecisionBoard();
 
     @Test
-    void aSearchDoesNotHoldUpTheLoopAndMissesNoNewsThatComeMeanwhile() throws InterruptedException {
-        DecisionView news = new DecisionView(new TreeMap<>(), 3, List.of(), Map.of(), Map.of(), Map.of());
+    void aSearchNeitherBlocksTheLoopNorMissesAConcurrentUpdate() throws InterruptedException {
+        DecisionView update = new DecisionView(new TreeMap<>(), 3, List.of(), Map.of(), Map.of(), Map.of());
         List<DecisionView> searched = new ArrayList<>();
         String found = board.await(
                 view -> {
                     searched.add(view);
-                    if (view.self() == news.self()) {
-                        return "the news";
+                    if (view.self() == update.self()) {
+                        return "the update";
                     }
-                    join(Thread.ofPlatform().start(() -> board.show(news)));
+                    join(Thread.ofPlatform().start(() -> board.show(update)));
                     return null;
                 },
                 TimeUnit.HOURS.toNanos(1));
-        assertEquals("the news", found);
-        assertEquals(List.of(DecisionView.NONE, news), searched);
+        assertEquals("the update", found);
+        assertEquals(List.of(DecisionView.NONE, update), searched);
     }
 
     @Test
-    void aWaitEndsWithItsTime() throws InterruptedException {
+    void awaitReturnsNullOnTimeout() throws InterruptedException {
         assertNull(board.await(view -> null, 1));
     }
 

@@ -35,14 +35,14 @@ class DurabilityTest {
     private Path directory = Path.of("");
 
     @AfterEach
-    void mend() {
+    void repairDisk() {
         FaultyDisk.become(Fault.NONE);
     }
 
     @Test
-    void aWriteIsAnsweredWhenItIsOnDiskWhereThatIsPromised() throws StoreException {
+    void syncAlwaysAcknowledgesAWriteOnlyOnceItIsOnDisk() throws StoreException {
         try (Store store = FaultyDisk.store(directory, troubles)) {
-            Durability always = promise(Sync.ALWAYS, WhenFailed.ACCEPT, store);
+            Durability always = durability(Sync.ALWAYS, WhenFailed.ACCEPT, store);
             FaultyDisk.become(Fault.FULL);
             store.incarnation(1);
             Throwable failure = assertThrows(
@@ -53,7 +53,7 @@ class DurabilityTest {
             assertNull(always.objection());
             assertEquals(
                     written,
-                    promise(Sync.INTERVAL, WhenFailed.ACCEPT, store)
+                    durability(Sync.INTERVAL, WhenFailed.ACCEPT, store)
                             .kept(written)
                             .join());
             FaultyDisk.become(Fault.NONE);
@@ -62,20 +62,20 @@ class DurabilityTest {
     }
 
     @Test
-    void writesAreRefusedWhileTheDiskFailsWhereThatIsAskedFor() throws StoreException {
+    void whenFailedRefuseRejectsWritesWhileTheDiskFails() throws StoreException {
         try (Store store = FaultyDisk.store(directory, troubles)) {
-            Durability refusing = promise(Sync.INTERVAL, WhenFailed.REFUSE, store);
-            assertNull(refusing.objection());
+            Durability rejecting = durability(Sync.INTERVAL, WhenFailed.REFUSE, store);
+            assertNull(rejecting.objection());
             FaultyDisk.become(Fault.FULL);
             store.incarnation(1);
-            assertTrue(String.valueOf(refusing.objection()).contains("No space left on device"));
+            assertTrue(String.valueOf(rejecting.objection()).contains("No space left on device"));
             FaultyDisk.become(Fault.NONE);
             store.saved().join();
-            assertNull(refusing.objection());
+            assertNull(rejecting.objection());
         }
     }
 
-    private Durability promise(Sync sync, WhenFailed whenFailed, Store store) {
+    private Durability durability(Sync sync, WhenFailed whenFailed, Store store) {
         return new Durability(
                 new Config.Store("somewhere", ConfigDuration.parse("1s"), sync, whenFailed, ConfigDuration.parse("1h")),
                 store,

@@ -19,42 +19,42 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Values by reference at an agent that has room for few of them. */
+/** Large values at an agent that has space for only a few. */
 class LongValuesIT {
     private static final int LENGTH = 10_000;
 
     @Test
-    void whatWasOverwrittenMakesWay() throws InterruptedException {
-        try (Party party = new Party(Sockets.AUTO)) {
-            Node agent = party.join(new EphemeralStore(3 * LENGTH)); // the new value comes before the old one goes
+    void overwrittenValuesAreSweptToMakeSpace() throws InterruptedException {
+        try (Party swarm = new Party(Sockets.AUTO)) {
+            Node agent = swarm.join(new EphemeralStore(3 * LENGTH)); // the new value is stored before the old one is swept
             write(agent, 0, 0);
             for (int fill = 1; fill < 20; fill++) {
                 Entry entry = written(write(agent, 1, fill));
                 assertEquals(value(fill), agent.content(entry).join());
             }
-            assertEquals(value(0), agent.content(held(agent, 0)).join());
+            assertEquals(value(0), agent.content(stored(agent, 0)).join());
         }
     }
 
     @Test
-    void whatAnEntryRefersToStays() throws InterruptedException {
-        try (Party party = new Party(Sockets.AUTO)) {
-            Node agent = party.join(new EphemeralStore(2 * LENGTH));
+    void referencedValuesAreNeverSwept() throws InterruptedException {
+        try (Party swarm = new Party(Sockets.AUTO)) {
+            Node agent = swarm.join(new EphemeralStore(2 * LENGTH));
             write(agent, 0, 0);
             write(agent, 1, 1);
             assertEquals(new Outcome.Refused(Refusal.FULL), write(agent, 2, 2));
             agent.delete(new byte[] {1}, Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                     .join();
             written(write(agent, 2, 2));
-            assertEquals(value(0), agent.content(held(agent, 0)).join());
+            assertEquals(value(0), agent.content(stored(agent, 0)).join());
         }
     }
 
     @Test
-    void manyWritersAtOnceLoseNone() throws InterruptedException {
-        try (Party party = new Party(Sockets.AUTO)) {
+    void concurrentWritersLoseNoValue() throws InterruptedException {
+        try (Party swarm = new Party(Sockets.AUTO)) {
             int keys = 8;
-            Node agent = party.join(new EphemeralStore((keys + 1L) * LENGTH));
+            Node agent = swarm.join(new EphemeralStore((keys + 1L) * LENGTH));
             List<CompletableFuture<Void>> writers = new ArrayList<>();
             for (int key = 0; key < keys; key++) {
                 int own = key;
@@ -64,7 +64,7 @@ class LongValuesIT {
         }
     }
 
-    /** Only a value that is on its way may be in the way of another one. */
+    /** A write may be rejected while other values are in flight, but an accepted one must be readable. */
     private static void overwrite(Node agent, int key) {
         for (int i = 0; i < 30; i++) {
             int fill = key * 30 + i;
@@ -89,7 +89,7 @@ class LongValuesIT {
         return assertInstanceOf(Outcome.Written.class, outcome).entry();
     }
 
-    private static Entry held(Node agent, int key) {
+    private static Entry stored(Node agent, int key) {
         Entry entry = agent.view().state().get(Scope.SWARM, new byte[] {(byte) key}, new Hasher());
         return Objects.requireNonNull(entry);
     }

@@ -43,65 +43,65 @@ class NodeIT {
             value = Sockets.class,
             names = {"AUTO", "NIO"})
     void twoAgentsShareWhatOneWritesAndDeletes(Sockets sockets) throws InterruptedException {
-        try (Party party = new Party(sockets)) {
-            party.join();
-            party.join();
-            party.awaitComplete();
-            Party.put(party.nodes().getFirst(), "colour", "blue");
-            party.awaitEverywhere("colour", "blue");
-            party.nodes()
+        try (Party swarm = new Party(sockets)) {
+            swarm.join();
+            swarm.join();
+            swarm.awaitComplete();
+            Party.put(swarm.nodes().getFirst(), "colour", "blue");
+            swarm.awaitEverywhere("colour", "blue");
+            swarm.nodes()
                     .getLast()
                     .delete("colour".getBytes(StandardCharsets.UTF_8), Scope.SWARM, Condition.NONE, Creation.UNTRACED)
                     .join();
-            party.awaitEverywhere("colour", null);
+            swarm.awaitEverywhere("colour", null);
         }
     }
 
     @Test
-    void fiveAgentsBuryTheKilledAndMissTheOneThatLeft() throws InterruptedException {
-        try (Party party = new Party(Sockets.AUTO)) {
+    void aKilledAgentIsDeclaredDeadAndALeavingOneLeft() throws InterruptedException {
+        try (Party swarm = new Party(Sockets.AUTO)) {
             for (int i = 0; i < 5; i++) {
-                party.join();
+                swarm.join();
             }
-            party.awaitComplete();
-            Node killed = party.nodes().get(1);
-            Node left = party.nodes().get(2);
-            Node witness = party.nodes().get(3);
+            swarm.awaitComplete();
+            Node killed = swarm.nodes().get(1);
+            Node left = swarm.nodes().get(2);
+            Node observer = swarm.nodes().get(3);
             killed.kill();
             left.leave().join();
             left.close();
-            party.await("one dead", () -> party.believes(witness, killed.self().id(), Status.DEAD));
-            party.await("one left", () -> party.believes(witness, left.self().id(), Status.LEFT));
-            Party.put(witness, "still", "here");
-            party.awaitEverywhere("still", "here");
+            swarm.await("one dead", () -> swarm.believes(observer, killed.self().id(), Status.DEAD));
+            swarm.await("one left", () -> swarm.believes(observer, left.self().id(), Status.LEFT));
+            Party.put(observer, "still", "here");
+            swarm.awaitEverywhere("still", "here");
         }
     }
 
     @Test
-    void writesThatComeTooFastWaitForTheirTurn() throws InterruptedException {
-        try (Party party = new Party(Sockets.AUTO)) {
-            Node writer = party.join();
-            Node reader = party.join();
-            party.awaitComplete();
+    void aBurstOfWritesIsQueuedRatherThanRejected() throws InterruptedException {
+        try (Party swarm = new Party(Sockets.AUTO)) {
+            Node writer = swarm.join();
+            Node reader = swarm.join();
+            swarm.awaitComplete();
             List<CompletableFuture<Outcome>> writes = writes(writer);
             writes.forEach(write -> assertInstanceOf(Outcome.Written.class, write.join()));
-            party.await("all arrived", () -> reader.view().state().size() == WRITES);
+            swarm.await("all arrived", () -> reader.view().state().size() == WRITES);
         }
     }
 
     @Test
-    void nobodyWaitsForAnAgentThatIsGone() throws InterruptedException {
-        try (Party party = new Party(Sockets.AUTO)) {
-            Node writer = party.join();
-            party.join();
-            party.awaitComplete();
+    void queuedWritesCompleteWhenTheAgentIsKilled() throws InterruptedException {
+        try (Party swarm = new Party(Sockets.AUTO)) {
+            Node writer = swarm.join();
+            swarm.join();
+            swarm.awaitComplete();
             List<CompletableFuture<Outcome>> writes = writes(writer);
             writer.kill();
-            party.await("all ended", () -> writes.stream().allMatch(CompletableFuture::isDone));
+            swarm.await("all writes completed", () -> writes.stream().allMatch(CompletableFuture::isDone));
         }
     }
 
-    /** As many as may wait, at once. */
+    /** Submits enough concurrent writes to fill the write queue. */
     private static List<CompletableFuture<Outcome>> writes(Node writer) {
         return IntStream.range(0, WRITES)
                 .mapToObj(i -> writer.put(("key" + i).getBytes(StandardCharsets.UTF_8), new byte[40], Scope.SWARM))
@@ -109,53 +109,53 @@ class NodeIT {
     }
 
     @Test
-    void valuesThatAreTooLongForADatagramTravelInParts() throws InterruptedException {
-        try (Party party = new Party(Sockets.AUTO)) {
-            party.join();
-            party.join();
-            party.awaitComplete();
+    void valuesLongerThanADatagramAreFragmented() throws InterruptedException {
+        try (Party swarm = new Party(Sockets.AUTO)) {
+            swarm.join();
+            swarm.join();
+            swarm.awaitComplete();
             String longText = "long ".repeat(3_000);
-            Party.put(party.nodes().getFirst(), "long", longText);
-            party.awaitEverywhere("long", longText);
+            Party.put(swarm.nodes().getFirst(), "long", longText);
+            swarm.awaitEverywhere("long", longText);
         }
     }
 
     @Test
     void valuesByReferenceReachOthersAndMatchTheirHash() throws InterruptedException {
-        try (Party party = new Party(Sockets.AUTO)) {
-            Node writer = party.join();
-            Node reader = party.join();
-            party.awaitComplete();
+        try (Party swarm = new Party(Sockets.AUTO)) {
+            Node writer = swarm.join();
+            Node reader = swarm.join();
+            swarm.awaitComplete();
             byte[] value = new byte[300_000];
             new Random(5).nextBytes(value);
             Outcome outcome = writer.refer(
                             new byte[] {1}, value, Scope.SWARM, Lifetime.FOREVER, Condition.NONE, Creation.UNTRACED)
                     .join();
             Entry entry = assertInstanceOf(Outcome.Written.class, outcome).entry();
-            party.await("the reference arrived", () -> reader.view().find(Scope.SWARM, entry.key()) != null);
+            swarm.await("the reference arrived", () -> reader.view().find(Scope.SWARM, entry.key()) != null);
             Bytes fetched = reader.content(entry).join();
             assertEquals(Bytes.copyOf(value, 0, value.length), fetched);
         }
     }
 
     @Test
-    void aRestartedAgentIsTheSameWithALaterIncarnationAndItsEntries(@TempDir Path directory)
+    void aRestartedAgentKeepsItsIdAndEntriesWithAHigherIncarnation(@TempDir Path directory)
             throws InterruptedException, StoreException {
-        try (Party party = new Party(Sockets.AUTO)) {
-            Node witness = party.join();
-            Node first = party.join(store(directory));
-            party.awaitComplete();
+        try (Party swarm = new Party(Sockets.AUTO)) {
+            Node observer = swarm.join();
+            Node first = swarm.join(store(directory));
+            swarm.awaitComplete();
             Party.put(first, "kept", "over the restart");
             first.put("mine".getBytes(StandardCharsets.UTF_8), new byte[] {1}, Scope.AGENT)
                     .join();
             first.close();
-            Node second = party.join(store(directory));
+            Node second = swarm.join(store(directory));
             assertEquals(first.self().id(), second.self().id());
             assertTrue(second.self().incarnation() > first.self().incarnation());
             assertNotNull(second.view().find(Scope.AGENT, Party.place(Scope.AGENT, "mine")));
             assertEquals("over the restart", Party.text(second, "kept"));
-            party.await("the later life is believed", () -> {
-                var member = witness.view().roster().find(second.self().id());
+            swarm.await("the new incarnation is known", () -> {
+                var member = observer.view().roster().find(second.self().id());
                 return member != null
                         && member.incarnation() >= second.self().incarnation()
                         && member.address().equals(second.self().address());
@@ -169,43 +169,43 @@ class NodeIT {
 
     @Test
     void hostileDatagramsAtTheSocketAreCountedAndChangeNothing() throws IOException, InterruptedException {
-        try (Party party = new Party(Sockets.AUTO);
-                DatagramSocket stranger = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            Node node = party.join();
-            party.join();
-            party.awaitComplete();
+        try (Party swarm = new Party(Sockets.AUTO);
+                DatagramSocket outsider = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            Node node = swarm.join();
+            swarm.join();
+            swarm.awaitComplete();
             Random random = new Random(11);
             for (int i = 0; i < 200; i++) {
                 byte[] noise = new byte[1 + random.nextInt(1_400)];
                 random.nextBytes(noise);
                 noise[0] = (byte) (i % 2);
-                send(stranger, node, noise, noise.length);
+                send(outsider, node, noise, noise.length);
             }
             byte[] sealed = new byte[2_000];
             Keyring other = Keyring.of("party", List.of(Keyring.generate(new SecureRandom())));
-            send(stranger, node, sealed, seal(other, sealed, random));
-            party.await("another key is counted", () -> party.count(Opening.OTHER_KEY) > 0);
-            // with the right key, yet nonsense inside: the kernel must refuse it
+            send(outsider, node, sealed, seal(other, sealed, random));
+            swarm.await("another key is counted", () -> swarm.count(Opening.OTHER_KEY) > 0);
+            // the right key but random plaintext, which the kernel must reject
             for (int i = 0; i < 200; i++) {
-                send(stranger, node, sealed, seal(party.keyring(), sealed, random));
+                send(outsider, node, sealed, seal(swarm.keyring(), sealed, random));
             }
-            int length = seal(party.keyring(), sealed, random);
+            int length = seal(swarm.keyring(), sealed, random);
             sealed[length - 1] ^= 1;
-            send(stranger, node, sealed, length);
-            party.await("a forged one is counted", () -> party.count(Opening.FORGED) > 0);
+            send(outsider, node, sealed, length);
+            swarm.await("a forged one is counted", () -> swarm.count(Opening.FORGED) > 0);
             Party.put(node, "after", "the storm");
-            party.awaitEverywhere("after", "the storm");
+            swarm.awaitEverywhere("after", "the storm");
             assertEquals(1, node.view().state().size());
         }
     }
 
     private static int seal(Keyring keyring, byte[] into, Random random) {
         int length = random.nextInt(1_000);
-        byte[] nonsense = new byte[Envelope.STAMP_BYTES + 1 + length];
-        random.nextBytes(nonsense);
-        nonsense[Envelope.STAMP_BYTES] = 1;
+        byte[] plaintext = new byte[Envelope.STAMP_BYTES + 1 + length];
+        random.nextBytes(plaintext);
+        plaintext[Envelope.STAMP_BYTES] = 1;
         return new Envelope(keyring, new Envelope.Terms(1, 1_200, 1), new SecureRandom(), () -> 0)
-                .seal(1 + random.nextInt(2), nonsense, Envelope.STAMP_BYTES, length, into);
+                .seal(1 + random.nextInt(2), plaintext, Envelope.STAMP_BYTES, length, into);
     }
 
     private static void send(DatagramSocket from, Node to, byte[] bytes, int length) throws IOException {

@@ -12,24 +12,24 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What a writer may read from the moment on at which it is told that it has written. */
+/** A writer can read its own write as soon as it is acknowledged. */
 class OwnWritesIT {
     private static final int WRITES = 500;
 
     @Test
-    void anAgentShowsAWriteBeforeItTellsTheWriter() throws InterruptedException {
-        try (Party party = new Party(Sockets.AUTO)) {
-            Node alone = party.join();
+    void aWriteIsVisibleBeforeItIsAcknowledged() throws InterruptedException {
+        try (Party swarm = new Party(Sockets.AUTO)) {
+            Node alone = swarm.join();
             assertEquals(texts(), read(writes(alone)));
         }
     }
 
     @Test
-    void soDoesOneThatLetWritesWait() throws InterruptedException {
-        try (Party party = new Party(Sockets.AUTO)) {
-            Node writer = party.join();
-            party.join();
-            party.awaitComplete();
+    void aQueuedWriteIsVisibleBeforeItIsAcknowledged() throws InterruptedException {
+        try (Party swarm = new Party(Sockets.AUTO)) {
+            Node writer = swarm.join();
+            swarm.join();
+            swarm.awaitComplete();
             assertEquals(texts(), read(writes(writer)));
         }
     }
@@ -38,7 +38,7 @@ class OwnWritesIT {
         return IntStream.range(0, WRITES).mapToObj(Integer::toString).toList();
     }
 
-    /** What is to be read under each key, on the thread that tells the writer, and at that moment. */
+    /** Writes each key, and reads it back on the acknowledging thread at the time of the acknowledgement. */
     private static List<CompletableFuture<@Nullable String>> writes(Node node) {
         return texts().stream().map(text -> written(node, text)).toList();
     }

@@ -30,9 +30,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Real agents on loopback for a test, which can wait for what happens to them. */
+/** Real {@link Node}s on loopback, without an API, and methods that wait for their state. */
 public final class Party implements AutoCloseable {
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
+    private static final long TIMEOUT_NANOS = 30_000_000_000L;
 
     private final Keyring keyring = Keyring.of("party", List.of(Keyring.generate(new SecureRandom())));
     private final EventLoopGroup loops;
@@ -50,7 +50,7 @@ public final class Party implements AutoCloseable {
         return keyring;
     }
 
-    /** Starts another agent, which looks for the first one. */
+    /** Starts another agent, with the first one as its seed. */
     public Node join() throws InterruptedException {
         return join(new EphemeralStore(1 << 24));
     }
@@ -70,14 +70,14 @@ public final class Party implements AutoCloseable {
                 base.transport().receiveBuffer(),
                 base.transport().sendBuffer(),
                 base.transport().datagramsMax());
-        Config config = base.with(agent).with(transport).with(patient(base.api()));
-        Node node = Node.start(config, keyring, store, loops.next(), List.of(new Alarm()), new Troubles());
+        Config config = base.with(agent).with(transport).with(withLongWriteWait(base.api()));
+        Node node = Node.start(config, keyring, store, loops.next(), List.of(new Signaller()), new Troubles());
         nodes.add(node);
         return node;
     }
 
-    /** Writes wait for as long as a busy machine may need. */
-    private static Config.Api patient(Config.Api api) {
+    /** Raises the write timeout for a busy machine. */
+    private static Config.Api withLongWriteWait(Config.Api api) {
         return new Config.Api(
                 api.enabled(),
                 api.bind(),
@@ -97,16 +97,16 @@ public final class Party implements AutoCloseable {
         return nodes;
     }
 
-    /** Blocks until something is so; fails when it is not in time. */
+    /** Blocks until a condition holds, and fails on timeout. */
     public void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE_NANOS;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         synchronized (changed) {
             while (!condition.getAsBoolean()) {
                 long left = end - System.nanoTime();
                 if (left <= 0) {
-                    throw new AssertionError("not in time: " + what);
+                    throw new AssertionError("timed out: " + what);
                 }
-                // views are published a little after the events
+                // views are published shortly after the events
                 TimeUnit.NANOSECONDS.timedWait(changed, Math.min(left, 5_000_000));
             }
         }
@@ -115,13 +115,13 @@ public final class Party implements AutoCloseable {
     public void awaitComplete() throws InterruptedException {
         long running = nodes.stream().filter(Node::running).count();
         await(
-                "all know all",
+                "all agents know each other",
                 () -> nodes.stream()
                         .filter(Node::running)
                         .allMatch(node -> node.view().roster().live() == running));
     }
 
-    /** Blocks until every running agent holds a text under a key, or holds nothing where that is null. */
+    /** Blocks until every running agent has a text under a key, or has no entry if the text is null. */
     public void awaitEverywhere(String key, @Nullable String text) throws InterruptedException {
         await(
                 key + " is " + text + " everywhere",
@@ -147,7 +147,7 @@ public final class Party implements AutoCloseable {
         return member != null && member.status() == status;
     }
 
-    /** Datagrams that ended so at any agent. */
+    /** Returns how many datagrams had this result, over all agents. */
     int count(Opening opening) {
         synchronized (changed) {
             return openings.getOrDefault(opening, 0);
@@ -160,18 +160,18 @@ public final class Party implements AutoCloseable {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
-    private final class Alarm implements Observer {
+    private final class Signaller implements Observer {
         @Override
         public void event(Event event) {
-            ring(null);
+            signal(null);
         }
 
         @Override
         public void received(Opening opening, int bytes) {
-            ring(opening);
+            signal(opening);
         }
 
-        private void ring(@Nullable Opening opening) {
+        private void signal(@Nullable Opening opening) {
             synchronized (changed) {
                 if (opening != null) {
                     openings.merge(opening, 1, Integer::sum);

@@ -14,7 +14,7 @@ import io.murmur.protocol.state.Version;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.Eventually;import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -24,37 +24,35 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pattern wakes its handler. The agent is real; the thirty others whose numbers it hears are made up. */
+/** A pattern triggers its handler. The agent is real; the entries of thirty others are synthetic. */
 @Timeout(60)
 class PatternHandlerIT {
     @Test
-    void theCommandLearnsThePatternAndItsSubject(@TempDir Path folder) throws Exception {
-        Path told = Files.createFile(folder.resolve("told"));
+    void theHandlerReceivesThePatternAndItsSubject(@TempDir Path folder) throws Exception {
+        Path output = Files.createFile(folder.resolve("output"));
         String yaml = """
-                agent: {bind: "127.0.0.1:0"}
                 api: {enabled: false}
                 events: {handlers: [{on: pattern, run: [/bin/sh, -c, 'echo $MURMUR_PATTERN $MURMUR_SUBJECT >> %s']}]}
-                """.formatted(told);
-        Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-        try (Sidecar sidecar =
-                Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), keyring, "test", List.of())) {
+                """.formatted(output);
+        try (TestSwarm swarm = new TestSwarm()) {
+Sidecar sidecar = swarm.start(yaml);
             Eventually.until(() -> {
                 for (int agent = 1; agent <= 30; agent++) {
-                    hear(sidecar.node(), agent, agent == 7 ? 9000 : agent);
+                    receive(sidecar.node(), agent, agent == 7 ? 9000 : agent);
                 }
-                return Files.size(told) > 0;
+                return Files.size(output) > 0;
             });
 
-            assertEquals("anomaly queue\n", Files.readString(told));
+            assertEquals("anomaly queue\n", Files.readString(output));
         }
     }
 
-    private static void hear(Node node, long agent, int number) {
+    private static void receive(Node node, long agent, int number) {
         byte[] key = OwnedName.of(List.of(new Writer(agent, 0)), "queue".getBytes(UTF_8))
                 .key();
         Origin origin = new Origin(Version.of(System.currentTimeMillis(), 0), agent, Scope.SWARM);
         Entry entry = Entry.put(origin, key, Integer.toString(number).getBytes(UTF_8), new Hasher());
-        // An entry that arrives this late is no sign of agents in lock-step.
+        // An entry with this much delay does not count towards the lock-step pattern.
         Event event = new Event.EntryApplied(entry, agent, 1, Long.MAX_VALUE);
         node.ask((_, _) -> {
                     node.patterns().event(event);

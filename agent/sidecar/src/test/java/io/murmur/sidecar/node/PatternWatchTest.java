@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A pattern is shown from its beginning until it has not been seen for a minute, and its beginning is told once. */
+/** A pattern stays active until it has not been detected for a minute, and listeners are notified once. */
 class PatternWatchTest {
     private long seconds = 1_000;
-    private final List<Pattern> told = new ArrayList<>();
+    private final List<Pattern> notified = new ArrayList<>();
 
     @Test
-    void showsDeathsThatFollowEachOther() {
+    void reportsSuccessiveDeathsAsACascade() {
         PatternWatch watch =
                 new PatternWatch(() -> TimeUnit.SECONDS.toNanos(seconds), () -> Instant.ofEpochSecond(seconds));
         watch.begin(() -> 20);
-        watch.follows(told::add);
+        watch.follows(notified::add);
         for (int i = 0; i < 6; i++) {
             Member member = new Member(i, new Address(0, i, 7946), 1, Status.DEAD, "member " + i);
             watch.event(new Event.MemberChanged(member, Status.ALIVE));
@@ -32,7 +32,7 @@ class PatternWatchTest {
         }
         Pattern pattern = new Pattern(PatternKind.CASCADE, "", 4, 3);
         assertEquals(List.of(new PatternWatch.Current(pattern, Instant.ofEpochSecond(1_015))), watch.current());
-        assertEquals(List.of(pattern), told);
+        assertEquals(List.of(pattern), notified);
         assertEquals("4 members died one after the other", PatternWatch.words(pattern));
         for (int i = 0; i < 300; i++, seconds++) {
             watch.event(new Event.RoundBegan(3, 0));

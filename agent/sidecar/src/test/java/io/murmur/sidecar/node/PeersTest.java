@@ -14,23 +14,23 @@ class PeersTest {
 
     private final Peers peers = new Peers(16, 1);
 
-    private static Speech speech(Peers peers, Address to, boolean oneIsSpoken) {
-        return peers.speech(to, peers.at(to), oneIsSpoken);
+    private static Speech speech(Peers peers, Address to, boolean versionOneInUse) {
+        return peers.speech(to, peers.at(to), versionOneInUse);
     }
 
     @Test
-    void aSwarmWithoutOldAgentsNeverSpeaksVersionOne() {
+    void aSwarmWithoutOldAgentsNeverUsesVersionOne() {
         for (int i = 0; i < 1_000; i++) {
             assertEquals(Speech.TWO, speech(peers, ONE, false));
         }
     }
 
     @Test
-    void aSeedThatDoesNotAnswerIsTriedInBothVersions() {
+    void aSilentSeedIsTriedInBothVersions() {
         peers.seeds(List.of(ONE));
         for (int i = 0; i < Peers.UNANSWERED_MAX; i++) {
             assertEquals(Speech.TWO, speech(peers, ONE, false));
-            // told again and again, as seeds are
+            // seeds are set again after every resolution
             peers.seeds(List.of(ONE));
         }
         assertEquals(Speech.BOTH, speech(peers, ONE, false));
@@ -39,17 +39,17 @@ class PeersTest {
     }
 
     @Test
-    void seedsAreRememberedWithoutAnyCache() {
-        Peers forgetful = new Peers(0, 1);
-        forgetful.seeds(List.of(ONE));
+    void seedsSurviveCacheEviction() {
+        Peers uncached = new Peers(0, 1);
+        uncached.seeds(List.of(ONE));
         for (int i = 0; i < Peers.UNANSWERED_MAX; i++) {
-            assertEquals(Speech.TWO, speech(forgetful, ONE, false));
+            assertEquals(Speech.TWO, speech(uncached, ONE, false));
         }
-        assertEquals(Speech.BOTH, speech(forgetful, ONE, false));
+        assertEquals(Speech.BOTH, speech(uncached, ONE, false));
     }
 
     @Test
-    void anOldAgentIsAnsweredAtOnceAndSoonInVersionOneAlone() {
+    void anOldAgentGetsBothVersionsAndThenOnlyVersionOne() {
         peers.heard(ONE, 1);
         assertEquals(Speech.BOTH, speech(peers, ONE, true));
         for (int i = 1; i < Peers.ONES_MIN; i++) {
@@ -59,14 +59,14 @@ class PeersTest {
     }
 
     @Test
-    void whereOldAgentsAreAnUnknownOneIsReachedByTheFirstDatagram() {
+    void inAMixedSwarmAnUnknownPeerGetsBothVersions() {
         assertEquals(Speech.BOTH, speech(peers, TWO, true));
         peers.heard(TWO, 2);
         assertEquals(Speech.TWO, speech(peers, TWO, true));
     }
 
     @Test
-    void anOldAgentInTheSeatOfANewOneIsHeard() {
+    void anOldAgentThatReplacesANewOneIsDetected() {
         peers.heard(ONE, 2);
         for (int i = 0; i < Peers.ONES_DOUBTED_MIN; i++) {
             assertEquals(Speech.TWO, speech(peers, ONE, true));
@@ -76,7 +76,7 @@ class PeersTest {
     }
 
     @Test
-    void versionOneIsNeverSpokenWhereItIsTurnedOff() {
+    void versionOneIsNeverSentWhenDisabled() {
         Peers strict = new Peers(16, 2);
         strict.seeds(List.of(ONE));
         for (int i = 0; i < 100; i++) {
@@ -85,9 +85,9 @@ class PeersTest {
         }
     }
 
-    /** An outsider that replays old datagrams at both, or drops those of version 2 for a while, gains no more than that while. */
+    /** Replayed version 1 datagrams, or blocked version 2 ones, downgrade two agents only temporarily. */
     @Test
-    void twoAgentsThatTookEachOtherForOldFindVersionTwoAgain() {
+    void twoDowngradedAgentsReturnToVersionTwo() {
         Peers other = new Peers(16, 1);
         for (int i = 0; i < Peers.ONES_MIN; i++) {
             peers.heard(TWO, 1);

@@ -19,16 +19,16 @@ class SeedsIT {
     private Path directory = Path.of("");
 
     @Test
-    void membersThatHaveLeftAreNotRemembered() throws Exception {
-        try (Party party = new Party(Sockets.AUTO);
+    void membersThatHaveLeftAreNotSavedAsPeers() throws Exception {
+        try (Party swarm = new Party(Sockets.AUTO);
                 DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {
-            Node last = party.join(store);
-            Node other = party.join();
-            party.awaitComplete();
+            Node last = swarm.join(store);
+            Node other = swarm.join();
+            swarm.awaitComplete();
             store.save();
 
             other.leave().join();
-            party.await("it has left", () -> party.believes(last, other.self().id(), Status.LEFT));
+            swarm.await("it has left", () -> swarm.believes(last, other.self().id(), Status.LEFT));
             store.save();
         }
         try (DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {

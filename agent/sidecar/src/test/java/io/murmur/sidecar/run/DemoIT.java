@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class DemoIT {
     @Test
-    void theDemonstrationShowsWhatItSays() {
+    void theDemoDetectsADeathAndVerifiesAProof() {
         StringWriter out = new StringWriter();
         assertEquals(0, Murmur.run(new PrintWriter(out, true), new PrintWriter(out, true), "demo"));
         assertTrue(out.toString().contains("eve       declares dan dead"), out.toString());

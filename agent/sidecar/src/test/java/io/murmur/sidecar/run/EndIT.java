@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people and supervisors see of agents that come and go, each a process. */
+/** The log and exit code of agent processes that join and leave. */
 class EndIT {
     private final Map<String, String> settings =
             Map.of("MURMUR_SECURITY_KEYS", Keyring.generate(new SecureRandom()), "MURMUR_API_ENABLED", "false");
@@ -23,7 +23,7 @@ class EndIT {
     }
 
     @Test
-    void anAgentThatIsAskedToStopLeavesAndHasNotFailed(@TempDir Path folder) throws Exception {
+    void aTerminatedAgentLeavesTheSwarmAndExitsWithZero(@TempDir Path folder) throws Exception {
         int seed = Ports.free(1).getFirst();
         try (Program ada = start(folder, "ada", "--bind", "127.0.0.1:" + seed)) {
             ada.await("ada runs", () -> ada.log().contains("murmur ada"));
@@ -32,13 +32,13 @@ class EndIT {
                         "ben met ada",
                         () -> ben.log().contains("INFO    this agent joined the swarm of ada at 127.0.0.1:" + seed));
                 ada.await(
-                        "ada tells of ben", () -> ada.log().matches("(?s).* INFO    ben at 127.0.0.1:\\d+ joined\n.*"));
+                        "ada logs that ben joined", () -> ada.log().matches("(?s).* INFO    ben at 127.0.0.1:\\d+ joined\n.*"));
                 ben.end();
                 assertEquals(0, ben.awaitEnd(), ben.log());
                 assertTrue(ben.log().contains("has left the swarm"), ben.log());
             }
             ada.await(
-                    "ada tells that ben left",
+                    "ada logs that ben left",
                     () -> ada.log().matches("(?s).* INFO    ben at 127.0.0.1:\\d+ left\n.*"));
         }
     }

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SIGHUP has an agent that runs as a service read its configuration again. */
+/** SIGHUP makes an agent reload its configuration. */
 @Timeout(180)
 class HangUpIT {
     @Test
-    void theSignalReloads(@TempDir Path folder) throws Exception {
+    void sighupAppliesAValidFileAndRejectsAnInvalidOne(@TempDir Path folder) throws Exception {
         String kill = Program.onThePath("kill");
-        assumeFalse(isIgnored(), "this process was started to ignore SIGHUP, and so are those that it starts");
+        assumeFalse(isIgnored(), "this process ignores SIGHUP, and its children inherit that");
         String yaml = """
                 agent: {bind: "127.0.0.1:0"}
                 api: {bind: "127.0.0.1:0"}
@@ -39,12 +39,12 @@ class HangUpIT {
             assertEquals(
                     0,
                     new ProcessBuilder(kill, "-HUP", "" + agent.pid()).start().waitFor());
-            agent.await("it refuses the file", () -> agent.log().contains("the configuration stays as it was"));
+            agent.await("it rejects the file", () -> agent.log().contains("the configuration stays as it was"));
             agent.end();
         }
     }
 
-    /** Linux says which signals a process ignores, the first of them in the last bit. */
+    /** Linux lists a process's ignored signals as a bit mask, with SIGHUP in the lowest bit. */
     private static boolean isIgnored() throws IOException {
         Path status = Path.of("/proc/self/status");
         return Files.exists(status)

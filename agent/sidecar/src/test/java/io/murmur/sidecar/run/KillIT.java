@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With {@code store.sync: always}, what an agent answered is there after it was killed, at whatever moment that was. */
+/** With {@code store.sync: always}, every acknowledged write survives a kill at any time. */
 class KillIT {
     private static final int WRITERS = 6;
-    private static final int ANSWERS_MAX = 200;
+    private static final int ACKS_MAX = 200;
 
     private final Map<String, String> environment = new HashMap<>();
     private final List<Integer> ports = Ports.free(2);
@@ -37,29 +37,29 @@ class KillIT {
 
     @Test
     @Timeout(120)
-    void noAnsweredWriteIsLost() throws Exception {
+    void noAcknowledgedWriteIsLost() throws Exception {
         kill(1);
     }
 
     @Test
     @Tag("campaign")
-    void noAnsweredWriteIsLostInAThousandKills() throws Exception {
+    void noAcknowledgedWriteIsLostInAThousandKills() throws Exception {
         kill(Integer.getInteger("murmur.kills", 1_000));
     }
 
     private void kill(int times) throws Exception {
         ProcessSwarm.set(environment, "store.dataDir", folder.resolve("data").toString());
         Random random = new Random();
-        List<Ledger> ledgers =
+        List<Ledger> writers =
                 random.longs(WRITERS).mapToObj(seed -> new Ledger(api, seed)).toList();
-        for (int life = 0; life < times; life++) {
+        for (int run = 0; run < times; run++) {
             try (Program agent = start()) {
-                Ledger.compare(ledgers);
-                Ledger.write(ledgers, 1 + random.nextInt(ANSWERS_MAX), agent::kill);
+                Ledger.compare(writers);
+                Ledger.write(writers, 1 + random.nextInt(ACKS_MAX), agent::kill);
             }
         }
         try (Program agent = start()) {
-            Ledger.compare(ledgers);
+            Ledger.compare(writers);
             agent.end();
         }
     }

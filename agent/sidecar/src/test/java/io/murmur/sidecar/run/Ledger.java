@@ -21,51 +21,53 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 
-/** A client that writes under keys of its own, and knows for each of them what an agent may hold. */
+/** A client that writes its own keys, and tracks the values that an agent may validly have for each. */
 final class Ledger {
     private static final String NOTHING = "";
     private static final int KEYS = 10;
 
-    /** Longer values travel by reference. */
-    private static final int LONG_CHARS = 20_000;
+    /** Long enough to be stored by reference. */
+    private static final int LARGE_CHARS = 20_000;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Map<String, List<String>> possible = new HashMap<>();
-    private final String place;
+    private final String urlPrefix;
     private final Random random;
     private int writes;
 
     Ledger(String api, long seed) {
-        this.place = api + "/v1/entries/" + Long.toHexString(seed) + "-";
+        this.urlPrefix = api + "/v1/entries/" + Long.toHexString(seed) + "-";
         this.random = new Random(seed);
     }
 
-    /** Has all write at once; after so many answers something happens that ends the agent, and them. */
-    static void write(List<Ledger> ledgers, int answers, Ending ending) throws Exception {
-        Semaphore answered = new Semaphore(0);
+    /**
+     * Runs all writers concurrently. After {@code acks} acknowledgements, stops the agent, which ends the writers.
+     */
+    static void write(List<Ledger> writers, int acks, Stopper stopper) throws Exception {
+        Semaphore acknowledged = new Semaphore(0);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> writing = new ArrayList<>();
-            for (Ledger ledger : ledgers) {
-                writing.add(threads.submit(() -> ledger.writeUntilItFails(answered)));
+            for (Ledger writer : writers) {
+                writing.add(threads.submit(() -> writer.writeUntilItFails(acknowledged)));
             }
-            answered.acquire(answers);
-            ending.end();
+            acknowledged.acquire(acks);
+            stopper.stop();
             for (Future<?> each : writing) {
                 each.get();
             }
         }
     }
 
-    /** What ends an agent. */
-    interface Ending {
-        void end() throws Exception;
+    /** Stops an agent. */
+    interface Stopper {
+        void stop() throws Exception;
     }
 
-    private int writeUntilItFails(Semaphore answered) throws InterruptedException {
+    private int writeUntilItFails(Semaphore acknowledged) throws InterruptedException {
         try {
             while (true) {
-                write("%s%d".formatted(place, random.nextInt(KEYS)));
-                answered.release();
+                write("%s%d".formatted(urlPrefix, random.nextInt(KEYS)));
+                acknowledged.release();
             }
         } catch (IOException killed) {
             return writes;
@@ -74,24 +76,24 @@ final class Ledger {
 
     private void write(String address) throws IOException, InterruptedException {
         List<String> held = possible.computeIfAbsent(address, none -> new ArrayList<>(List.of(NOTHING)));
-        int dice = random.nextInt(10);
-        String value = dice < 2 ? NOTHING : writes++ + "x".repeat(dice == 2 ? LONG_CHARS : 50);
+        int draw = random.nextInt(10);
+        String value = draw < 2 ? NOTHING : writes++ + "x".repeat(draw == 2 ? LARGE_CHARS : 50);
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address));
         held.add(value);
         int status = http.send(
                         (value.isEmpty() ? request.DELETE() : request.PUT(BodyPublishers.ofString(value))).build(),
                         BodyHandlers.discarding())
                 .statusCode();
-        assertTrue(status == 200 || (status == 404 && value.isEmpty()), "answered with " + status);
+        assertTrue(status == 200 || (status == 404 && value.isEmpty()), "status " + status);
         held.clear();
         held.add(value);
     }
 
-    /** Checks that an agent holds, for all, what it answered last, or what was on its way to it. */
-    static void compare(List<Ledger> ledgers) throws Exception {
+    /** Checks that the agent has, for every key, the last acknowledged value or the one that was in flight. */
+    static void compare(List<Ledger> writers) throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Callable<Integer>> reading = ledgers.stream()
-                    .map(ledger -> (Callable<Integer>) ledger::compare)
+            List<Callable<Integer>> reading = writers.stream()
+                    .map(writer -> (Callable<Integer>) writer::compare)
                     .toList();
             for (Future<Integer> each : threads.invokeAll(reading)) {
                 each.get();
@@ -104,9 +106,9 @@ final class Ledger {
             HttpRequest request = HttpRequest.newBuilder(URI.create(key.getKey()))
                     .header("Accept", "application/octet-stream")
                     .build();
-            HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
-            String held = answer.statusCode() == 404 ? NOTHING : answer.body();
-            assertEquals(answer.statusCode() == 404 ? 404 : 200, answer.statusCode(), held);
+            HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
+            String held = response.statusCode() == 404 ? NOTHING : response.body();
+            assertEquals(response.statusCode() == 404 ? 404 : 200, response.statusCode(), held);
             assertTrue(key.getValue().contains(held), () -> "lost: " + key + ", there is " + held);
             key.setValue(new ArrayList<>(List.of(held)));
         }

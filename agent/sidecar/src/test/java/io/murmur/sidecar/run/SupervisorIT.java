@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SupervisorIT {
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
     @Test
-    void itHearsWhenTheAgentServesAndWhenItLeaves(@TempDir Path folder) throws Exception {
+    void sendsReadyAndStoppingToTheNotifySocket(@TempDir Path folder) throws Exception {
         assumeTrue(EventLoops.resolved(Sockets.AUTO) == Sockets.EPOLL, "Netty's native library does not load here");
         Path socket = folder.resolve("notify");
         EventLoopGroup loop = EventLoops.of(Sockets.EPOLL, 1, "test");
@@ -36,16 +36,16 @@ class SupervisorIT {
                     .handler(new SimpleChannelInboundHandler<DomainDatagramPacket>() {
                         @Override
                         protected void channelRead0(ChannelHandlerContext context, DomainDatagramPacket packet) {
-                            heard.add(packet.content().toString(StandardCharsets.UTF_8));
+                            received.add(packet.content().toString(StandardCharsets.UTF_8));
                         }
                     })
                     .bind(new DomainSocketAddress(socket.toFile()))
                     .sync();
             Supervisor supervisor = Supervisor.of(Map.of("NOTIFY_SOCKET", socket.toString()));
             supervisor.ready();
-            assertEquals("READY=1", heard.poll(10, TimeUnit.SECONDS));
+            assertEquals("READY=1", received.poll(10, TimeUnit.SECONDS));
             supervisor.stopping();
-            assertEquals("STOPPING=1", heard.poll(10, TimeUnit.SECONDS));
+            assertEquals("STOPPING=1", received.poll(10, TimeUnit.SECONDS));
         } finally {
             loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
         }

@@ -33,7 +33,7 @@ class EnvelopeProperties {
     private final Envelope receiver = envelope("swarm", KEY);
 
     @Property
-    void whatWasSealedIsWhatIsOpened(
+    void openReturnsTheSealedDatagram(
             @ForAll @Size(max = MTU - Envelope.OVERHEAD_BYTES) byte[] datagram,
             @ForAll @IntRange(min = 1, max = 2) int v) {
         byte[] sealed = seal(v, envelope("swarm", KEY), datagram);
@@ -46,20 +46,20 @@ class EnvelopeProperties {
     }
 
     @Property
-    void noChangeOfAnyBitIsOpened(
+    void rejectsAnyFlippedBit(
             @ForAll @Size(min = 1, max = 200) byte[] datagram,
-            @ForAll int place,
+            @ForAll int position,
             @ForAll @IntRange(max = 7) int bit,
             @ForAll @IntRange(min = 1, max = 2) int version) {
         byte[] sealed = seal(version, envelope("swarm", KEY), datagram);
-        // a third of the changes in the header
-        int changed = Math.floorMod(place, 3) == 0 ? Math.floorMod(place / 3, 25) : Math.floorMod(place, sealed.length);
+        // aim a third of the flips at the header
+        int changed = Math.floorMod(position, 3) == 0 ? Math.floorMod(position / 3, 25) : Math.floorMod(position, sealed.length);
         sealed[changed] ^= (byte) (1 << bit);
         assertNotEquals(Opening.OPENED, open(receiver, sealed));
     }
 
     @Property
-    void noCutAndNoSuffixIsOpened(@ForAll @Size(max = 200) byte[] datagram, @ForAll @IntRange(max = 300) int length) {
+    void rejectsTruncatedAndExtendedDatagrams(@ForAll @Size(max = 200) byte[] datagram, @ForAll @IntRange(max = 300) int length) {
         byte[] sealed = seal(2, envelope("swarm", KEY), datagram);
         if (length != sealed.length) {
             assertNotEquals(Opening.OPENED, open(receiver, Arrays.copyOf(sealed, length)));
@@ -67,7 +67,7 @@ class EnvelopeProperties {
     }
 
     @Property
-    void noiseIsRefusedWithoutAnException(
+    void rejectsRandomBytesWithoutThrowing(
             @ForAll @Size(max = 1_500) byte[] noise, @ForAll @IntRange(min = 1, max = 2) int version) {
         if (noise.length > 0) {
             noise[0] = (byte) version;
@@ -76,7 +76,7 @@ class EnvelopeProperties {
     }
 
     @Example
-    void aDatagramIsOpenedOnce() {
+    void rejectsAReplay() {
         for (int version = 1; version <= 2; version++) {
             byte[] sealed = seal(version, envelope("swarm", KEY), new byte[100]);
             assertEquals(Opening.OPENED, open(receiver, sealed));
@@ -85,13 +85,13 @@ class EnvelopeProperties {
     }
 
     @Example
-    void anotherSwarmAndAnotherKeyAreToldApart() {
+    void distinguishesAnotherSwarmFromAnotherKey() {
         assertEquals(Opening.OTHER_SWARM, open(receiver, seal(2, envelope("other", KEY), new byte[100])));
         assertEquals(Opening.OTHER_KEY, open(receiver, seal(2, envelope("swarm", OTHER), new byte[100])));
     }
 
     @Example
-    void theSwarmsWholeNameIsBoundIn() {
+    void authenticatesTheSwarmsFullName() {
         for (int version = 1; version <= 2; version++) {
             byte[] sealed = seal(version, envelope("other", KEY), new byte[100]);
             byte[] mine = seal(version, envelope("swarm", KEY), new byte[100]);
@@ -101,7 +101,7 @@ class EnvelopeProperties {
     }
 
     @Example
-    void keysAreChangedWithoutAPause() {
+    void keysRotateWithoutDowntime() {
         Envelope old = envelope("swarm", KEY);
         Envelope both = envelope("swarm", OTHER, KEY);
         Envelope next = envelope("swarm", OTHER);
@@ -114,18 +114,18 @@ class EnvelopeProperties {
     }
 
     @Example
-    void rememberedSendersAreBoundedAndTheLatestAreKept() {
+    void replayWindowsAreBoundedAndTheOldestIsEvicted() {
         for (int version = 1; version <= 2; version++) {
-            Envelope forgetful = new Envelope(ring("swarm", KEY), new Envelope.Terms(1, MTU, 2), RANDOM, () -> 0);
+            Envelope bounded = new Envelope(ring("swarm", KEY), new Envelope.Terms(1, MTU, 2), RANDOM, () -> 0);
             byte[] first = seal(version, envelope("swarm", KEY), new byte[1]);
             byte[] last = first;
-            assertEquals(Opening.OPENED, open(forgetful, first));
+            assertEquals(Opening.OPENED, open(bounded, first));
             for (int i = 0; i < 2; i++) {
                 last = seal(version, envelope("swarm", KEY), new byte[1]);
-                assertEquals(Opening.OPENED, open(forgetful, last));
+                assertEquals(Opening.OPENED, open(bounded, last));
             }
-            assertEquals(Opening.REPLAYED, open(forgetful, last));
-            assertEquals(Opening.OPENED, open(forgetful, first));
+            assertEquals(Opening.REPLAYED, open(bounded, last));
+            assertEquals(Opening.OPENED, open(bounded, first));
         }
     }
 
@@ -144,7 +144,7 @@ class EnvelopeProperties {
     }
 
     @Example
-    void versionTwoTellsTheSendersWallClock() {
+    void versionTwoCarriesTheSendersWallClock() {
         nowMillis = 1_797_562_800_123L;
         Envelope sender = envelope("swarm", KEY);
         assertEquals(Opening.OPENED, open(receiver, seal(2, sender, new byte[9])));
@@ -154,7 +154,7 @@ class EnvelopeProperties {
     }
 
     @Example
-    void thatVersionOneIsSpokenIsToldOnAndForgotten() {
+    void useOfVersionOneIsRelayedAndExpiresAfterAnHour() {
         Envelope other = envelope("swarm", KEY);
         Envelope third = envelope("swarm", KEY);
         assertEquals(Opening.OPENED, open(other, seal(2, receiver, new byte[9])));
@@ -164,7 +164,7 @@ class EnvelopeProperties {
         assertEquals(Opening.OPENED, open(third, seal(2, other, new byte[9])));
         assertTrue(third.oneIsSpoken());
         for (int minute = 0; minute < 61; minute++) {
-            // they go on telling each other
+            // they keep relaying the stamp to each other
             nowMillis += 60_000;
             assertEquals(Opening.OPENED, open(third, seal(2, other, new byte[9])));
             assertEquals(Opening.OPENED, open(other, seal(2, third, new byte[9])));
@@ -173,7 +173,7 @@ class EnvelopeProperties {
     }
 
     @Example
-    void versionOneIsRefusedWhereItIsTurnedOff() {
+    void rejectsVersionOneWhenDisabled() {
         Envelope strict = new Envelope(ring("swarm", KEY), new Envelope.Terms(2, MTU, 2), RANDOM, () -> 0);
         assertEquals(Opening.OTHER_VERSION, open(strict, seal(1, envelope("swarm", KEY), new byte[9])));
         assertEquals(Opening.OPENED, open(strict, seal(2, envelope("swarm", KEY), new byte[9])));

@@ -17,14 +17,14 @@ class KeyFileTest {
     private Path folder = Path.of("");
 
     @Test
-    void aByteOrderMarkIsNoPartOfAKeyOrComment() throws IOException {
+    void ignoresAByteOrderMark() throws IOException {
         Path file = folder.resolve("swarm.key");
         assertEquals(List.of("one"), new KeyFile(Files.writeString(file, "\uFEFF# first\r\none\r\n")).read());
         assertEquals(List.of("one"), new KeyFile(Files.writeString(file, "one", StandardCharsets.UTF_16)).read());
     }
 
     @Test
-    void commentsStayWithTheirKeysAndReadersWithTheFile() throws IOException {
+    void rewritingPreservesCommentsAndPermissions() throws IOException {
         Path file = Files.writeString(folder.resolve("swarm.key"), "# of spring\none\n\n# of summer\n two \n# end");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
         Path link = Files.createSymbolicLink(folder.resolve("link"), file);

@@ -17,7 +17,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** All agents judge a signature alike, whichever code checks it. */
+/** All agents reach the same verdict on a signature, whichever library verifies it. */
 class NativeChecksProperties {
     private final OwnerKey owner = OwnerKey.generate(new SecureRandom(), new Hasher());
     private final PublicKeys keys = new PublicKeys();
@@ -36,7 +36,7 @@ class NativeChecksProperties {
     }
 
     @Property(tries = 200)
-    void aChangedSignatureIsRefusedByBoth(@ForAll @IntRange(max = 511) int bit) {
+    void bothLibrariesRejectAChangedSignature(@ForAll @IntRange(max = 511) int bit) {
         Hash subject = Hash.of(1, 2, 3, 4);
         byte[] signature = owner.sign(subject).toArray();
         signature[bit / 8] ^= (byte) (1 << bit % 8);
@@ -45,13 +45,13 @@ class NativeChecksProperties {
     }
 
     /**
-     * The key of small order makes signatures that hold only up to such an order. Libraries differ on them. Whatever native code
-     * accepts, Bouncy Castle accepts too, and it has the last word.
+     * Libraries disagree on signatures under a small-order key. Bouncy Castle accepts whatever the native code does,
+     * and its verdict is final.
      */
     @Property(tries = 100)
-    void theyAgreeOnKeysOfSmallOrder(@ForAll long message) {
+    void theVerdictOnASmallOrderKeyIsBouncyCastles(@ForAll long message) {
         byte[] small = new byte[Ed25519.PUBLIC_KEY_SIZE];
-        byte[] signature = new byte[Ed25519.SIGNATURE_SIZE]; // of order four, like the key, and with the factor 0
+        byte[] signature = new byte[Ed25519.SIGNATURE_SIZE]; // R has order four, like the key, and S is 0
         byte[] subject = bytes(Hash.of(message, 0, 0, 0));
         Ed25519.PublicPoint point = Ed25519.validatePublicKeyPartialExport(small, 0);
         boolean accepted = point != null && Ed25519.verify(signature, 0, point, subject, 0, subject.length);

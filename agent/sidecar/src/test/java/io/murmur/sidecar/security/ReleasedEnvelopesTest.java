@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Datagrams that released agents sealed are opened by every later release. */
+/** Every release decrypts the datagrams of earlier releases. */
 class ReleasedEnvelopesTest {
     private static final byte[] KEY =
             HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f");
@@ -22,7 +22,7 @@ class ReleasedEnvelopesTest {
         "2, 1797552000000, 02ecd314c1ca09d21676c534826536968a32e3b808000000009ea3fef5b73147516735121b5b5e3baa616b1c61"
                 + "7fea06e23a42071f0e57bc706a898c1a56c0e3f42fa94f2982af67d43435"
     })
-    void whatAReleasedAgentSealedIsOpened(int version, long sentMillis, String sealed) {
+    void opensADatagramOfAReleasedAgent(int version, long sentMillis, String sealed) {
         Keyring keyring = Keyring.of("fixture", List.of(Base64.getEncoder().encodeToString(KEY)));
         Envelope receiver =
                 new Envelope(keyring, new Envelope.Terms(1, 1_200, 16), new SecureRandom(), () -> 1_797_552_000_000L);

@@ -10,7 +10,7 @@ import io.murmur.protocol.state.Limits;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** Entries with shared seals, as the first release that makes them writes them. Every later one must take them. */
+/** Every release accepts shared seals as the first release that makes them writes them. */
 class ReleasedSealsTest {
     /** The second of three entries that one signature covers. */
     private static final String SECOND = """
@@ -21,7 +21,7 @@ class ReleasedSealsTest {
             """;
 
     @Test
-    void isGenuineForEver() {
+    void acceptsAReleasedSharedSeal() {
         byte[] bytes = HexFormat.of().parseHex(SECOND.replaceAll("\\s", ""));
         Hasher hasher = new Hasher();
         Entry entry = assertInstanceOf(

@@ -31,30 +31,30 @@ class SealProperties {
     private final SealVerifier verifier = new SealVerifier(hasher, 100);
 
     @Property(tries = 50)
-    void anOwnersSealIsGenuineAsOftenAsItIsAsked(@ForAll @Size(max = 100) byte[] value) {
+    void anOwnersSealVerifiesWithAndWithoutTheCache(@ForAll @Size(max = 100) byte[] value) {
         Entry entry = sealed(owner.id(), value);
         assertTrue(verifier.genuine(entry));
         assertTrue(verifier.genuine(entry));
     }
 
     @Property(tries = 50)
-    void noChangedSealIsGenuineEvenAfterTheGenuineOne(@ForAll int place, @ForAll @IntRange(max = 7) int bit) {
+    void noChangedSealIsGenuineEvenAfterTheGenuineOne(@ForAll int position, @ForAll @IntRange(max = 7) int bit) {
         Entry entry = sealed(owner.id(), new byte[10]);
         assertTrue(verifier.genuine(entry));
         byte[] seal = entry.seal();
-        seal[Math.floorMod(place, seal.length)] ^= (byte) (1 << bit);
+        seal[Math.floorMod(position, seal.length)] ^= (byte) (1 << bit);
         assertFalse(verifier.genuine(entry.sealed(seal)));
     }
 
     @Example
-    void nobodySealsForAnother() {
+    void anAgentCannotSignForAnother() {
         OwnerKey other = OwnerKey.generate(new SecureRandom(), hasher);
         assertFalse(verifier.genuine(sealed(other.id(), new byte[10])));
     }
 
-    /** Another key with the same id can be found, but none with the same identity. */
+    /** A key pair with the same 64-bit id can be found, but not one with the same full identity. */
     @Example
-    void onlyTheWholeIdentityInAKeyMayWriteIt() {
+    void anOwnedKeyRequiresTheFullIdentity() {
         Hash identity = OwnerKey.identityOf(owner.publicKey().toArray(), 0, hasher);
         Hash sameId = Hash.of(identity.prefix(), 1, 2, 3);
         byte[] name = {7};
@@ -63,7 +63,7 @@ class SealProperties {
     }
 
     @Example
-    void theSameHoldsOfEveryWriterThatAKeyLists() {
+    void aListedWriterMustMatchBeyondItsId() {
         Writer self = owner.writer();
         Writer other = new Writer(1, 2);
         Writer sameId = new Writer(self.id(), ~self.rest());
@@ -80,11 +80,11 @@ class SealProperties {
     }
 
     @Example
-    void aSecretMakesTheSameAgentAgain() {
+    void theSameSecretYieldsTheSameId() {
         assertEquals(owner.id(), OwnerKey.of(owner.secret(), hasher).id());
     }
 
-    private List<Entry> together(int count) {
+    private List<Entry> batch(int count) {
         BatchSigner signer = new BatchSigner(owner);
         return IntStream.range(0, count)
                 .mapToObj(i -> signer.sealed(
@@ -92,8 +92,8 @@ class SealProperties {
                 .toList();
     }
 
-    /** What another agent reads. */
-    private Entry told(Entry entry) {
+    /** Returns the entry as a receiver decodes it. */
+    private Entry transmitted(Entry entry) {
         byte[] bytes = new byte[entry.encodedLength()];
         entry.encode(bytes, 0);
         return assertInstanceOf(
@@ -103,9 +103,9 @@ class SealProperties {
 
     @Property(tries = 50)
     void oneSignatureSealsEachOfSeveralEntries(@ForAll @IntRange(min = 1, max = 40) int count) {
-        List<Entry> told = together(count).stream().map(this::told).toList();
-        told.forEach(entry -> assertTrue(verifier.genuine(entry)));
-        long signatures = told.stream()
+        List<Entry> received = batch(count).stream().map(this::transmitted).toList();
+        received.forEach(entry -> assertTrue(verifier.genuine(entry)));
+        long signatures = received.stream()
                 .map(entry -> Bytes.copyOf(entry.seal(), 32, 64))
                 .distinct()
                 .count();
@@ -114,22 +114,22 @@ class SealProperties {
 
     @Property(tries = 200)
     void noChangedSharedSealIsGenuine(
-            @ForAll @IntRange(min = 2, max = 16) int count, @ForAll int place, @ForAll @IntRange(max = 7) int bit) {
-        List<Entry> told = together(count).stream().map(this::told).toList();
-        assertTrue(verifier.genuine(told.getFirst()));
-        byte[] seal = told.getFirst().seal();
-        seal[Math.floorMod(place, seal.length)] ^= (byte) (1 << bit);
-        assertFalse(verifier.genuine(told.getFirst().sealed(seal)));
-        assertFalse(verifier.genuine(told.getFirst().sealed(told.getLast().seal())), "the seal of another entry");
+            @ForAll @IntRange(min = 2, max = 16) int count, @ForAll int position, @ForAll @IntRange(max = 7) int bit) {
+        List<Entry> received = batch(count).stream().map(this::transmitted).toList();
+        assertTrue(verifier.genuine(received.getFirst()));
+        byte[] seal = received.getFirst().seal();
+        seal[Math.floorMod(position, seal.length)] ^= (byte) (1 << bit);
+        assertFalse(verifier.genuine(received.getFirst().sealed(seal)));
+        assertFalse(verifier.genuine(received.getFirst().sealed(received.getLast().seal())), "the seal of another entry");
     }
 
     @Example
-    void whatWasToldIsSealedForGood() {
+    void aSealNeverChangesOnceItIsRead() {
         BatchSigner signer = new BatchSigner(owner);
         Entry first = signer.sealed(Entry.tombstone(new Origin(1, owner.id(), Scope.SWARM), new byte[] {1}, hasher));
         byte[] seal = first.seal();
         Entry second = signer.sealed(Entry.tombstone(new Origin(2, owner.id(), Scope.SWARM), new byte[] {1}, hasher));
-        assertEquals(96, second.seal().length, "alone, it is sealed as by every release");
+        assertEquals(96, second.seal().length, "a lone entry has the seal that every release reads");
         assertArrayEquals(seal, first.seal());
     }
 

@@ -25,7 +25,7 @@ class DecisionMemoryTest {
     private Path directory = Path.of("");
 
     @AfterEach
-    void mend() {
+    void repairDisk() {
         FaultyDisk.become(Fault.NONE);
     }
 
@@ -35,7 +35,7 @@ class DecisionMemoryTest {
         return store;
     }
 
-    /** The agent asks until it hears that they are kept, as a voter does. */
+    /** Retries until the changes are durable, as a voter does. */
     private static void keep(DiskStore store, Map<String, Bytes> changes) {
         while (!store.decisions().keep(changes)) {
             store.saved().join();
@@ -43,7 +43,7 @@ class DecisionMemoryTest {
     }
 
     @Test
-    void whatIsKeptSurvivesACrash() throws StoreException {
+    void savedRecordsSurviveACrash() throws StoreException {
         DiskStore first = open();
         keep(first, Map.of("state", ONE, "ballot/1", ONE));
         keep(first, Map.of("state", TWO, "ballot/1", Bytes.NONE, "ballot/2", TWO));
@@ -73,7 +73,7 @@ class DecisionMemoryTest {
     }
 
     @Test
-    void aStoreOfAnAgentThatNeverDecidedOpens() throws StoreException {
+    void opensAFileWithoutADecisionsMap() throws StoreException {
         long id;
         try (DiskStore store = open()) {
             id = store.owner().id();
@@ -89,7 +89,7 @@ class DecisionMemoryTest {
     }
 
     @Test
-    void aFullDiskKeepsNothingAndCatchesUpWhenItHasRoom() throws StoreException {
+    void savingFailsOnAFullDiskAndCatchesUpWhenSpaceIsFreed() throws StoreException {
         try (DiskStore store = open()) {
             DecisionStore decisions = store.decisions();
             keep(store, Map.of("state", ONE));
@@ -106,7 +106,7 @@ class DecisionMemoryTest {
     }
 
     @Test
-    void anAgentThatLivesOnceKeepsItInItsProcess() {
+    void anEphemeralStoreRetainsRecordsInMemory() {
         EphemeralStore store = new EphemeralStore(1);
         assertTrue(store.decisions().keep(Map.of("state", ONE)));
         assertEquals(Map.of("state", ONE), store.decisions().kept());

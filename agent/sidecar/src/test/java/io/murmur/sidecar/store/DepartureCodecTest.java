@@ -16,15 +16,15 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An agent that starts again waits for the members that had died before. */
+/** A restarted agent still waits for the members that died before the restart. */
 class DepartureCodecTest {
-    private static final Address PLACE = new Address(0, 0xFFFF_0A00_0001L, 7_946);
+    private static final Address ADDRESS = new Address(0, 0xFFFF_0A00_0001L, 7_946);
 
     private static Departure died(long id, String name, String zone, long sinceMillis) {
-        return new Departure(new Member(id, PLACE, 7, Status.DEAD, name, new Zone(zone)), sinceMillis);
+        return new Departure(new Member(id, ADDRESS, 7, Status.DEAD, name, new Zone(zone)), sinceMillis);
     }
 
-    private static List<Departure> keep(Path folder, List<Departure> dead) throws StoreException {
+    private static List<Departure> saveAndRestore(Path folder, List<Departure> dead) throws StoreException {
         try (DiskStore store = DiskStore.open(folder, 1_000, Duration.ofDays(1), new Troubles())) {
             Roster roster = Roster.of(dead.stream().map(Departure::member).toList());
             store.follow(() -> new SavedState(Memories.EMPTY, Memories.EMPTY, roster, dead, 0));
@@ -36,10 +36,10 @@ class DepartureCodecTest {
     }
 
     @Test
-    void theDeadAreKeptAsTheyWere(@TempDir Path folder) throws StoreException {
+    void deadMembersSurviveARestartUnchanged(@TempDir Path folder) throws StoreException {
         Departure named = died(-3, "bär", "eu-west/1a", 1_797_552_000_000L);
         Departure nameless = died(4, "", "", 5);
-        assertEquals(Set.of(named, nameless), Set.copyOf(keep(folder, List.of(named, nameless))));
-        assertEquals(List.of(named), keep(folder, List.of(named)), "the other one came back");
+        assertEquals(Set.of(named, nameless), Set.copyOf(saveAndRestore(folder, List.of(named, nameless))));
+        assertEquals(List.of(named), saveAndRestore(folder, List.of(named)), "the other one came back");
     }
 }

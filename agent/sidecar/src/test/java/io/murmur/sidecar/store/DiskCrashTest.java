@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whichever write is the last one before a crash, and however much of it arrives: what was answered is there. */
+/** Acknowledged saves survive a crash at any disk write, however much of that write lands. */
 class DiskCrashTest {
     private static final int WRITES_MAX = 60;
     private static final int ENTRIES_MAX = 300;
@@ -25,18 +25,18 @@ class DiskCrashTest {
     private Path directory = Path.of("");
 
     @AfterEach
-    void mend() {
+    void repairDisk() {
         FaultyDisk.become(Fault.NONE);
     }
 
     @Test
-    void whatWasAnsweredSurvivesACrashAtAnyWrite() throws StoreException {
+    void acknowledgedSavesSurviveACrashAtAnyWrite() throws StoreException {
         crash(40, 1);
     }
 
     @Test
     @Tag("campaign")
-    void whatWasAnsweredSurvivesThousandsOfCrashes() throws StoreException {
+    void acknowledgedSavesSurviveThousandsOfCrashes() throws StoreException {
         crash(5_000, 2);
     }
 
@@ -44,12 +44,12 @@ class DiskCrashTest {
         Random random = new Random(seed);
         List<State> possible = List.of(Memories.EMPTY);
         int version = 0;
-        for (int life = 0; life < times; life++) {
+        for (int run = 0; run < times; run++) {
             DiskStore store = FaultyDisk.store(directory, new Troubles());
             State found = Memories.EMPTY.apply(store.restored().entries());
             assertTrue(
                     possible.contains(found),
-                    "seed " + seed + ", crash " + life + ": " + possible + " became " + found);
+                    "seed " + seed + ", crash " + run + ": " + possible + " became " + found);
             FaultyDisk.become(crashAfter(1 + random.nextInt(WRITES_MAX), random.nextDouble()));
             possible = List.of(found);
             while (possible.size() == 1) {
@@ -71,7 +71,7 @@ class DiskCrashTest {
         }
     }
 
-    /** The last write arrives in part, those after it not at all. */
+    /** Tears the last write, and fails all later ones. */
     private static Fault crashAfter(int writes, double share) {
         AtomicInteger left = new AtomicInteger(writes);
         return (file, bytes, position) -> {

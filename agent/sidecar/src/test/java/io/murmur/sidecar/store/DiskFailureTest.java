@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Disks that fail while an agent runs, and work again. */
+/** Disks that fail while an agent runs, and then recover. */
 @Timeout(60)
 class DiskFailureTest {
     private static final Configuration FOUNDING = Configuration.founding(Ids.of(1, 2, 3));
@@ -36,26 +36,26 @@ class DiskFailureTest {
     private Path directory = Path.of("");
 
     @AfterEach
-    void mend() {
+    void repairDisk() {
         FaultyDisk.become(Fault.NONE);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void whatWasWrittenWhileTheDiskFailedIsOnItOnceItWorksAgain(boolean torn) throws StoreException {
+    void writesDuringAFailureAreSavedOnceTheDiskRecovers(boolean torn) throws StoreException {
         State last = Memories.state(300, 3);
         try (DiskStore store = open()) {
-            hold(store, Memories.state(200, 1));
+            setState(store, Memories.state(200, 1));
             store.saved().join();
             FaultyDisk.become(torn ? Fault.TORN : Fault.FULL);
-            hold(store, Memories.state(100, 2));
+            setState(store, Memories.state(100, 2));
             CompletionException failed =
                     assertThrows(CompletionException.class, () -> store.saved().join());
             Troubles.Report report = troubles.now().iterator().next();
             assertEquals(Trouble.STORE, report.trouble());
             assertTrue(report.reason().contains(torn ? "Input/output error" : "No space left on device"));
             assertTrue(String.valueOf(failed.getMessage()).contains(torn ? "Input/output" : "No space left"));
-            hold(store, last);
+            setState(store, last);
             FaultyDisk.become(Fault.NONE);
             store.saved().join();
             assertTrue(troubles.now().isEmpty());
@@ -66,18 +66,18 @@ class DiskFailureTest {
     }
 
     @Test
-    void aFileThatCannotBeReadAnyMoreIsPutAsideAndMadeAnew() throws StoreException, IOException {
+    void anUnreadableFileIsMovedAsideAndRecreated() throws StoreException, IOException {
         State state = Memories.state(300, 3);
         long id;
         try (DiskStore store = open()) {
             id = store.owner().id();
-            hold(store, state);
+            setState(store, state);
             store.saved().join();
             FaultyDisk.become(Fault.FULL);
-            hold(store, Memories.EMPTY);
+            setState(store, Memories.EMPTY);
             assertThrows(CompletionException.class, () -> store.saved().join());
             Files.writeString(directory.resolve("agent.mv"), "noise ".repeat(5_000));
-            hold(store, state);
+            setState(store, state);
             FaultyDisk.become(Fault.NONE);
             store.saved().join();
         }
@@ -89,34 +89,34 @@ class DiskFailureTest {
     }
 
     @Test
-    void aVoteIsNotKeptByADiskThatIsFullAndIsByOneThatHasRoomAgain() throws StoreException {
+    void aVoteIsNotDurableUntilAFullDiskHasSpace() throws StoreException {
         try (DiskStore store = open()) {
-            hold(store, Memories.EMPTY);
-            ElectionStore keeper = store.keeper();
-            keeper.kept(1, FOUNDING);
+            setState(store, Memories.EMPTY);
+            ElectionStore elections = store.keeper();
+            elections.kept(1, FOUNDING);
             FaultyDisk.become(Fault.FULL);
-            assertFalse(keeper.keep(1, 7, 3));
-            assertFalse(keeper.keep(1, 7, 3));
+            assertFalse(elections.keep(1, 7, 3));
+            assertFalse(elections.keep(1, 7, 3));
             FaultyDisk.become(Fault.NONE);
             store.saved().join();
-            assertTrue(keeper.keep(1, 7, 3));
+            assertTrue(elections.keep(1, 7, 3));
         }
         try (DiskStore store = open()) {
             assertEquals(new HardState(7, 3, FOUNDING, false), store.keeper().kept(1, FOUNDING));
         }
     }
 
-    /** The agent's loop calls this. */
+    /** These calls run on the agent's event loop. */
     @Test
-    void nobodyWaitsForLongForADiskThatDoesNotAnswer() throws StoreException {
+    void aHungDiskDoesNotBlockCallers() throws StoreException {
         try (DiskStore store = open()) {
-            hold(store, Memories.EMPTY);
+            setState(store, Memories.EMPTY);
             store.keeper().kept(1, FOUNDING);
             store.saved().join();
-            CountDownLatch answers = new CountDownLatch(1);
+            CountDownLatch resumed = new CountDownLatch(1);
             FaultyDisk.become((file, bytes, position) -> {
                 try {
-                    answers.await();
+                    resumed.await();
                 } catch (InterruptedException e) {
                     throw new IOException(e);
                 }
@@ -124,13 +124,13 @@ class DiskFailureTest {
             assertFalse(store.keeper().keep(1, 7, 3));
             store.save();
             assertFalse(store.saved().isDone());
-            answers.countDown();
+            resumed.countDown();
             store.saved().join();
             assertTrue(store.keeper().keep(1, 7, 3));
         }
     }
 
-    private static void hold(DiskStore store, State state) {
+    private static void setState(DiskStore store, State state) {
         store.follow(() -> Memories.of(state, 9));
     }
 

@@ -33,7 +33,7 @@ class DiskStoreTest {
     private Path directory = Path.of("");
 
     @Test
-    void remembersWhoItIsAndWhatItHeld() throws StoreException {
+    void restoresIdentityAndState() throws StoreException {
         State state = Memories.EMPTY.apply(List.of(Memories.entry(5, "a", "1"), Memories.entry(6, "b", "2")));
         State later = state.apply(List.of(Memories.entry(9, "b", "3"))).collect(4);
         Bytes content = Bytes.of(new byte[100]);
@@ -41,9 +41,9 @@ class DiskStoreTest {
         try (DiskStore store = open()) {
             id = store.owner().id();
             store.incarnation(7);
-            store.incarnation(6); // callers on several threads come in any order
+            store.incarnation(6); // concurrent callers may arrive out of order
             store.contents().keep(hasher.value(content.toArray(), 0, content.length()), content);
-            hold(store, state, 6);
+            save(store, state, 6);
             store.follow(() -> Memories.of(later, 9));
         }
         try (DiskStore store = open()) {
@@ -58,12 +58,12 @@ class DiskStoreTest {
     }
 
     @Test
-    void forgetsWhatWasCollected() throws StoreException {
+    void removesCollectedTombstones() throws StoreException {
         Entry tombstone = Entry.tombstone(new Origin(5, 1, Scope.SWARM), Memories.bytes("a"), hasher);
         State dead = Memories.EMPTY.apply(List.of(tombstone));
         try (DiskStore store = open()) {
-            hold(store, dead, 5);
-            hold(store, dead.collect(5), 5);
+            save(store, dead, 5);
+            save(store, dead.collect(5), 5);
         }
         try (DiskStore store = open()) {
             assertEquals(List.of(), store.restored().entries());
@@ -80,14 +80,14 @@ class DiskStoreTest {
         try (DiskStore store = open()) {
             id = store.owner().id();
             store.incarnation(7);
-            hold(store, before, 2);
-            hold(store, after, 3);
+            save(store, before, 2);
+            save(store, after, 3);
         }
         assertTrue(Files.readString(file(), ISO_8859_1).contains(secret));
         Files.copy(file(), directory.resolve("agent.mv.damaged"));
 
         DiskStore store = DiskStore.open(directory, CONTENTS_MAX, Duration.ZERO, new Troubles());
-        hold(store, after, 3);
+        save(store, after, 3);
         store.saved().join();
         store.abandon();
 
@@ -104,10 +104,10 @@ class DiskStoreTest {
     }
 
     @Test
-    void whatIsSavedSurvivesACrash() throws StoreException {
+    void savedStateSurvivesACrash() throws StoreException {
         State state = Memories.state(100, 1);
         DiskStore crashed = open();
-        hold(crashed, state, 1);
+        save(crashed, state, 1);
         crashed.follow(() -> Memories.of(Memories.state(200, 1), 1));
         crashed.abandon();
         try (DiskStore store = open()) {
@@ -116,7 +116,7 @@ class DiskStoreTest {
     }
 
     @Test
-    void aDirectoryInUseIsToldApartFromADamagedOne() throws StoreException, IOException {
+    void distinguishesALockedDirectoryFromADamagedOne() throws StoreException, IOException {
         try (DiskStore store = open()) {
             assertEquals(
                     Reason.IN_USE,
@@ -124,29 +124,29 @@ class DiskStoreTest {
             assertEquals(-1, store.restored().incarnation());
         }
         Files.writeString(file(), "this is not a store ".repeat(1_000));
-        refusesAsDamaged();
+        assertRejectedAsDamaged();
     }
 
     @Test
-    void anEmptyFileIsNoNewAgent() throws StoreException, IOException {
+    void rejectsAnEmptyFile() throws StoreException, IOException {
         open().close();
         Files.write(file(), new byte[0]);
-        refusesAsDamaged();
+        assertRejectedAsDamaged();
         Files.delete(file());
         open().close();
     }
 
     @Test
-    void aFileThatIsCutOffIsNoOlderOne() throws StoreException, IOException {
+    void rejectsAFileTruncatedAfterACleanShutdown() throws StoreException, IOException {
         long id = fill(true);
-        long whole = Files.size(file());
+        long size = Files.size(file());
         byte[] copy = Files.readAllBytes(file());
-        for (long length : new long[] {20_000, whole / 2, whole - 4_096}) {
+        for (long length : new long[] {20_000, size / 2, size - 4_096}) {
             Files.write(file(), copy);
-            cut(length);
-            refusesAsDamaged();
+            truncate(length);
+            assertRejectedAsDamaged();
             Files.deleteIfExists(directory.resolve("agent.version"));
-            refusesAsDamaged();
+            assertRejectedAsDamaged();
         }
         Files.write(file(), copy);
         try (DiskStore store = open()) {
@@ -155,18 +155,18 @@ class DiskStoreTest {
     }
 
     @Test
-    void norIsOneThatIsCutOffAfterACrash() throws StoreException, IOException {
+    void rejectsAFileTruncatedAfterACrash() throws StoreException, IOException {
         fill(false);
-        cut(20_000);
-        refusesAsDamaged();
+        truncate(20_000);
+        assertRejectedAsDamaged();
     }
 
-    private long fill(boolean properly) throws StoreException {
+    private long fill(boolean closeCleanly) throws StoreException {
         DiskStore store = open();
         for (int version = 1; version <= 20; version++) {
-            hold(store, Memories.state(500, version), version);
+            save(store, Memories.state(500, version), version);
         }
-        if (properly) {
+        if (closeCleanly) {
             store.close();
         } else {
             store.abandon();
@@ -174,35 +174,35 @@ class DiskStoreTest {
         return store.owner().id();
     }
 
-    private void cut(long length) throws IOException {
+    private void truncate(long length) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(file().toFile(), "rw")) {
             file.setLength(length);
         }
     }
 
-    private void refusesAsDamaged() {
-        StoreException refused = assertThrows(StoreException.class, this::open);
-        assertEquals(Reason.CORRUPT, refused.reason());
-        assertTrue(String.valueOf(refused.getMessage()).contains("move agent.mv away"), refused.getMessage());
+    private void assertRejectedAsDamaged() {
+        StoreException rejected = assertThrows(StoreException.class, this::open);
+        assertEquals(Reason.CORRUPT, rejected.reason());
+        assertTrue(String.valueOf(rejected.getMessage()).contains("move agent.mv away"), rejected.getMessage());
     }
 
     @Test
-    void aDirectoryThatCannotBeMadeIsTold() throws IOException {
+    void reportsADirectoryThatCannotBeCreated() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "x");
-        StoreException refused = assertThrows(
+        StoreException rejected = assertThrows(
                 StoreException.class, () -> DiskStore.open(file.resolve("below"), CONTENTS_MAX, Duration.ofDays(1), new Troubles()));
-        assertEquals(Reason.INACCESSIBLE, refused.reason());
+        assertEquals(Reason.INACCESSIBLE, rejected.reason());
     }
 
     @Test
-    void theFileStaysNearItsContentsHoweverOftenTheseAreWritten() throws StoreException, IOException {
+    void theFileStaysCompactUnderRepeatedWrites() throws StoreException, IOException {
         State state = Memories.state(5_000, 1);
         try (DiskStore store = open()) {
-            hold(store, state, 1);
+            save(store, state, 1);
             long least = Files.size(file());
             for (int version = 2; version < 200; version++) {
                 state = state.apply(List.of(Memories.entry(version, "key-" + version * 25, "x".repeat(100))));
-                hold(store, state, version);
+                save(store, state, version);
             }
             assertFalse(Files.size(file()) > 8 * least, Files.size(file()) + " bytes, at first " + least);
         }
@@ -212,7 +212,7 @@ class DiskStoreTest {
         return directory.resolve("agent.mv");
     }
 
-    private static void hold(DiskStore store, State state, long lastVersion) {
+    private static void save(DiskStore store, State state, long lastVersion) {
         store.follow(() -> Memories.of(state, lastVersion));
         store.saved().join();
     }

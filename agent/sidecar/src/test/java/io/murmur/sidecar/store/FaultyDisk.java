@@ -11,25 +11,25 @@ import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 
-/** Files as on any disk, until a test has their writes fail. */
+/** An H2 file system that behaves normally until a test injects a write fault. */
 public final class FaultyDisk extends FilePathWrapper {
     private static final String SCHEME = "faulty";
 
     private static volatile Fault fault = Fault.NONE;
 
-    /** H2 makes one for each path. */
+    /** H2 creates one instance per path. */
     public FaultyDisk() {}
 
-    /** What becomes of a write. */
+    /** Runs before every write and sync. */
     public interface Fault {
         Fault NONE = (file, bytes, position) -> {};
 
-        /** As on a disk without room. */
+        /** The disk is full. */
         Fault FULL = (file, bytes, position) -> {
             throw new IOException("No space left on device");
         };
 
-        /** Half of the bytes arrive. */
+        /** Only half of the bytes are written. */
         Fault TORN = (file, bytes, position) -> {
             file.write(bytes.slice(bytes.position(), bytes.remaining() / 2), position);
             throw new IOException("Input/output error");
@@ -38,7 +38,7 @@ public final class FaultyDisk extends FilePathWrapper {
         void strike(FileChannel file, ByteBuffer bytes, long position) throws IOException;
     }
 
-    /** A store on such a disk. */
+    /** Opens a store on this file system. */
     public static DiskStore store(Path directory, Troubles troubles) throws StoreException {
         return DiskStore.open(folder(directory), 1 << 20, Duration.ofDays(1), troubles);
     }

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** What agents hold in tests of stores. */
+/** States for tests of the store. */
 final class Memories {
     static final State EMPTY = State.empty(Limits.DEFAULT);
 
@@ -21,7 +21,7 @@ final class Memories {
         return new SavedState(state, EMPTY, Roster.empty(), List.of(), lastVersion);
     }
 
-    /** So many entries of 100 bytes, the later versions with other values. */
+    /** Returns a state with entries of 100 bytes, whose values depend on the version. */
     static State state(int entries, int version) {
         Hasher hasher = new Hasher();
         List<Entry> all = IntStream.range(0, entries)

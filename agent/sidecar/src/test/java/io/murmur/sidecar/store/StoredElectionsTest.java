@@ -15,7 +15,7 @@ import io.murmur.sidecar.health.Troubles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.HashMap;import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -27,14 +27,14 @@ class StoredElectionsTest {
 
     private final Map<Long, byte[]> map = new HashMap<>();
     private final Map<String, byte[]> facts = new HashMap<>();
-    private final AtomicBoolean safe = new AtomicBoolean(true);
-    private final StoredElections elections = new StoredElections(map, facts, safe::get, this);
+    private final AtomicBoolean durable = new AtomicBoolean(true);
+    private final StoredElections elections = new StoredElections(map, facts, durable::get, this);
 
     @TempDir
     private Path directory = Path.of("");
 
     @Test
-    void anAgentThatStartsAgainIsGivenBackWhatWasKept() throws StoreException {
+    void electionStateSurvivesARestart() throws StoreException {
         try (DiskStore store = open()) {
             ElectionStore keeper = store.keeper();
             assertEquals(HardState.fresh(FOUNDING), keeper.kept(1, FOUNDING));
@@ -52,7 +52,7 @@ class StoredElectionsTest {
     }
 
     @Test
-    void anAgentThatStartsAgainIsGivenBackItsLastGroup() throws StoreException {
+    void theLastGroupSurvivesARestart() throws StoreException {
         try (DiskStore store = open()) {
             assertEquals(0, store.keeper().group());
             store.keeper().group(7);
@@ -66,25 +66,35 @@ class StoredElectionsTest {
     }
 
     @Test
-    void saysWhetherWhatIsKeptIsSafeAndWritesItOnce() {
+    void reportsDurabilityAndDoesNotRewriteOnARetry() {
         elections.kept(1, FOUNDING);
-        safe.set(false);
+        durable.set(false);
         assertFalse(elections.keep(1, 1, 3));
         assertFalse(elections.keep(1, LATER));
         byte[] written = map.get(1L);
-        safe.set(true);
+        durable.set(true);
         assertTrue(elections.keep(1, 1, 3));
         assertTrue(elections.keep(1, LATER));
         assertSame(written, map.get(1L));
     }
 
     @Test
-    void whatCannotBeReadIsLostAndStaysSo() {
+void writesTheReleasedRecordFormat() {
+elections.keep(1, LATER);
+String sequenceAndAbstains = "0000000000000001" + "01";
+String configuration = "0000000000000007" + "00000003" + "%016x".formatted(LATER.first()) + "00000003";
+String members = "00000003" + "0000000000000003" + "0000000000000005" + "0000000000000009";
+HardState lost = HardState.lost(LATER);
+assertEquals(sequenceAndAbstains + "%016x%016x".formatted(lost.term(), lost.vote()) + configuration + members, HexFormat.of().formatHex(map.getOrDefault(1L, new byte[0])));
+}
+
+@Test
+void aTruncatedRecordIsLostPermanently() {
         elections.kept(1, FOUNDING);
         elections.keep(1, 7, 3);
-        byte[] whole = map.getOrDefault(1L, new byte[0]);
-        for (int length = 0; length < whole.length; length++) {
-            map.put(1L, Arrays.copyOf(whole, length));
+        byte[] intact = map.getOrDefault(1L, new byte[0]);
+        for (int length = 0; length < intact.length; length++) {
+            map.put(1L, Arrays.copyOf(intact, length));
             assertEquals(HardState.lost(LATER), elections.kept(1, LATER), "of " + length + " bytes");
         }
         elections.keep(1, 9, HardState.NOBODY);
@@ -93,7 +103,7 @@ class StoredElectionsTest {
     }
 
     @Test
-    void ofOldGroupsOnlyItsMembershipIsKnownAndOfVeryOldOnesNothing() {
+    void oldGroupsAreReducedToAMarkerAndTheOldestEvicted() {
         for (long group = 1; group <= StoredElections.KNOWN_MAX + 10; group++) {
             elections.kept(group, FOUNDING);
         }

@@ -5,24 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waits for what real agents do, and leaves the processor to them meanwhile. */
+/** Polls a condition on real agents, yielding the CPU to them in between. */
 public final class Eventually {
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private Eventually() {}
 
-    /** Something that a test waits for. */
+    /** A condition to wait for. */
     @FunctionalInterface
     public interface Awaited<E extends Exception> {
         boolean holds() throws E;
     }
 
-    /** Blocks until a condition holds. Fails when the test's time is over. */
+    /** Blocks until a condition holds. Fails after two minutes, or when the test's timeout interrupts it. */
     public static <E extends Exception> void until(Awaited<E> condition) throws E {
-        long begin = System.nanoTime();
+        long start = System.nanoTime();
         while (!condition.holds()) {
-            assertFalse(Thread.interrupted() || System.nanoTime() - begin > PATIENCE_NANOS, "not in time");
+            assertFalse(Thread.interrupted() || System.nanoTime() - start > TIMEOUT_NANOS, "timed out");
             LockSupport.parkNanos(STEP_NANOS);
         }
     }

@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Agents in processes of their own, of the classes that the test itself runs with. */
+/** Starts agent processes on the test's own class path. */
 public final class Launched {
     private Launched() {}
 
     /**
      * Starts {@code murmur agent}.
      *
-     * @param settings by the names of their variables
-     * @param options of the command
+     * @param settings environment variables
+     * @param options command-line options
      */
     public static Program start(Path folder, String name, Map<String, String> settings, String... options)
             throws IOException {

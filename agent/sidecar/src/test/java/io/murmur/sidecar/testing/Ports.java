@@ -7,19 +7,19 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Ports of loopback for programs that cannot choose one themselves and say which. */
+/** Finds free loopback ports for programs that cannot pick and report one themselves. */
 public final class Ports {
     private Ports() {}
 
-    /** So many different ones that nobody uses now. */
+    /** Returns {@code count} distinct ports that are currently free. */
     public static List<Integer> free(int count) {
-        List<ServerSocket> held = new ArrayList<>();
+        List<ServerSocket> sockets = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {
-                held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
             }
-            List<Integer> ports = held.stream().map(ServerSocket::getLocalPort).toList();
-            for (ServerSocket socket : held) {
+            List<Integer> ports = sockets.stream().map(ServerSocket::getLocalPort).toList();
+            for (ServerSocket socket : sockets) {
                 socket.close();
             }
             return ports;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A swarm with a leader, each agent a process as the launcher starts it; the first is the seed of the others. */
+/** A hierarchical swarm of agent processes, started as the launcher starts them. The first agent is the seed. */
 public final class ProcessSwarm implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final Path TARGET = Path.of("target").toAbsolutePath();
@@ -34,7 +34,7 @@ public final class ProcessSwarm implements AutoCloseable {
     private final List<Integer> ports;
     private final List<Member> members = new ArrayList<>();
 
-    /** One of them. */
+    /** One agent process. */
     public record Member(String name, String id, String api, Program program) {
         public int put(String key, String value, String... headers) throws IOException, InterruptedException {
             HttpRequest.Builder request = entry(key).PUT(BodyPublishers.ofString(value));
@@ -58,13 +58,13 @@ public final class ProcessSwarm implements AutoCloseable {
             return HTTP.send(request.build(), BodyHandlers.discarding());
         }
 
-        /** What it says of itself. */
+        /** Returns the agent's health document. */
         JsonNode health() throws IOException, InterruptedException {
             return new ObjectMapper().readTree(Observed.get(URI.create(api + "/v1/health"), "application/json"));
         }
     }
 
-    /** Starts all, and waits until all know all. */
+    /** Starts the agents, and waits until they all know each other. */
     public static ProcessSwarm start(Path folder, String endpoint, List<String> names) throws Exception {
         VotingSwarm.succeed("ca", "init", "--out=" + folder);
         ProcessSwarm swarm = new ProcessSwarm(folder, endpoint, names.size());
@@ -74,7 +74,7 @@ public final class ProcessSwarm implements AutoCloseable {
             }
             for (Member member : swarm.members) {
                 member.program.await(
-                        "all know all", () -> member.health().path("members").asInt() == names.size());
+                        "all agents know each other", () -> member.health().path("members").asInt() == names.size());
             }
             return swarm;
         } catch (Exception | AssertionError e) {
@@ -117,11 +117,14 @@ public final class ProcessSwarm implements AutoCloseable {
         members.add(new Member(name, id, "http://" + api, program));
     }
 
-    public static void set(Map<String, String> environment, String knob, String value) {
-        environment.put(ConfigReader.variable(knob), value);
+    public static void set(Map<String, String> environment, String key, String value) {
+        environment.put(ConfigReader.variable(key), value);
     }
 
-    /** Starts an agent as the launcher does, or by the launcher of an installed Murmur that {@code -Dmurmur.installed} names. */
+    /**
+     * Returns the command that starts an agent: with the launcher's options, or by the installed launcher that
+     * {@code -Dmurmur.installed} names.
+     */
     public static List<String> command() throws IOException {
         String installed = System.getProperty("murmur.installed", "");
         if (!installed.isEmpty()) {
@@ -142,7 +145,10 @@ public final class ProcessSwarm implements AutoCloseable {
                 "agent");
     }
 
-    /** What the launcher runs: the module's jar and the libraries beside it. Before they are built, the classes of this test. */
+    /**
+     * Returns the launcher's class path, which is the module's jar and its libraries, or the test's own if they are not
+     * built.
+     */
     public static String classPath() throws IOException {
         try (Stream<Path> files = Files.list(TARGET)) {
             return files.filter(file -> file.getFileName().toString().matches("murmur-sidecar-.*(?<!tests)\\.jar"))
@@ -178,12 +184,12 @@ public final class ProcessSwarm implements AutoCloseable {
         return members;
     }
 
-    /** Those that were not killed. */
+    /** Returns the agents that are still running. */
     public List<Member> running() {
         return members.stream().filter(member -> member.program.running()).toList();
     }
 
-    /** Has all leave that run. */
+    /** Stops every running agent gracefully. */
     public void leave() throws InterruptedException {
         for (Member member : running()) {
             member.program.end();

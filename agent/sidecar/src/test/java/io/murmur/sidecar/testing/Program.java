@@ -19,9 +19,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A process that a test runs and waits for; what it prints goes to a file. */
+/** A child process of a test. Its output goes to a file. */
 public final class Program implements AutoCloseable {
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
+    private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final String name;
@@ -34,14 +34,14 @@ public final class Program implements AutoCloseable {
         this.log = log;
     }
 
-    /** Where a program of the machine is; skips the test where there is none. */
+    /** Returns the path of an installed program, or skips the test if it is missing. */
     public static String onThePath(String name) {
         Optional<Path> found = find(name);
         assumeTrue(found.isPresent(), "skipped: there is no '" + name + "' on the PATH");
         return found.orElseThrow().toString();
     }
 
-    /** Whether there is a program of this name on the machine. */
+    /** Returns whether a program is on the PATH. */
     public static boolean installed(String name) {
         return find(name).isPresent();
     }
@@ -54,9 +54,9 @@ public final class Program implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts a process.
      *
-     * @param name what it is called here, and the name of its log in the folder
+     * @param name its name in failure messages, and the name of its log file
      */
     public static Program start(String name, Path folder, List<String> command, Map<String, String> environment)
             throws IOException {
@@ -69,39 +69,39 @@ public final class Program implements AutoCloseable {
         return new Program(name, builder.start(), log);
     }
 
-    /** Blocks until something is so; fails when it is not in time, or the program ends. */
+    /** Blocks until a condition holds. Fails on timeout, or if the process exits. */
     public void await(String what, Callable<Boolean> condition) throws Exception {
-        awaitNone(what, () -> condition.call() ? List.of() : List.of("it is not so"));
+        awaitNone(what, () -> condition.call() ? List.of() : List.of("the condition is false"));
     }
 
-    /** Blocks until nothing is missing; fails with what is when it is not in time, or the program ends. */
+    /** Blocks until nothing is missing. Fails with the missing items on timeout, or if the process exits. */
     public void awaitNone(String what, Callable<? extends Collection<String>> missing) throws Exception {
-        long end = System.nanoTime() + PATIENCE_NANOS;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         for (Collection<String> left = missing.call(); !left.isEmpty(); left = missing.call()) {
             if (process.waitFor(100, TimeUnit.MILLISECONDS)) {
-                throw new AssertionError(name + " ended with " + process.exitValue() + ":\n" + log());
+                throw new AssertionError(name + " exited with " + process.exitValue() + ":\n" + log());
             }
             if (System.nanoTime() - end > 0) {
-                throw new AssertionError("not in time: " + what + "\n" + String.join("\n", left) + "\n" + log());
+                throw new AssertionError("timed out: " + what + "\n" + String.join("\n", left) + "\n" + log());
             }
         }
     }
 
-    /** Blocks until a server answers that all is well. */
+    /** Blocks until a GET of the URI returns 200. */
     public void awaitAnswer(URI uri) throws Exception {
-        await(name + " answers", () -> status(uri) == 200);
+        await(name + " responds", () -> status(uri) == 200);
     }
 
     private static int status(URI uri) throws InterruptedException {
         try {
             return HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding())
                     .statusCode();
-        } catch (IOException nobodyListens) {
+        } catch (IOException notListening) {
             return 0;
         }
     }
 
-    /** What it printed so far. */
+    /** Returns the output so far. */
     public String log() throws IOException {
         return Files.readString(log);
     }
@@ -110,31 +110,30 @@ public final class Program implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Waits for some time, unless it ends earlier; whether it did. */
+    /** Waits up to the given time for the process to exit, and returns whether it did. */
     public boolean endsWithin(Duration time) throws InterruptedException {
         return process.waitFor(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** By which the system's own tools know it. */
     public long pid() {
         return process.pid();
     }
 
-    /** Has it end without a chance to do anything about it. */
+    /** Kills the process with SIGKILL. */
     public void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 
-    /** Asks it to end, and waits until it has. */
+    /** Sends SIGTERM, and waits for the process to exit. */
     public void end() throws InterruptedException {
         process.destroy();
         awaitEnd();
     }
 
-    /** Waits until it has ended, and says how. */
+    /** Waits for the process to exit, and returns its exit code. */
     public int awaitEnd() throws InterruptedException {
-        if (!process.waitFor(PATIENCE_NANOS, TimeUnit.NANOSECONDS)) {
-            throw new AssertionError(name + " does not end when it is asked to");
+        if (!process.waitFor(TIMEOUT_NANOS, TimeUnit.NANOSECONDS)) {
+            throw new AssertionError(name + " did not exit in time");
         }
         return process.exitValue();
     }

@@ -28,7 +28,7 @@ class LinksTest {
     }
 
     @Test
-    void theCheapestDefaultRouteComesFirstAndBridgesOfEveryHostNever() {
+    void ordersByDefaultRouteMetricAndOmitsContainerBridges() {
         List<Link> links = List.of(
                 link("docker0", 3), link("br-0a1b2c3d4e5f", 4), link("eth1", 2), link("wlan0", 6), link("eth0", 5));
         assertEquals(List.of("eth1", "eth0", "wlan0"), order(links));
@@ -42,7 +42,7 @@ class LinksTest {
     }
 
     @Test
-    void aBridgeWithTheDefaultRouteIsTheMachinesOwn() {
+    void includesABridgeThatHasTheDefaultRoute() {
         List<Link> links = List.of(link("eth0", 2), link("br-lan", 3));
         assertEquals(
                 List.of("br-lan", "eth0"),
@@ -50,7 +50,7 @@ class LinksTest {
     }
 
     @Test
-    void thisMachineReachesItselfFromItself() {
+    void theRouteToLoopbackStartsAtLoopback() {
         Links here = Links.now();
         InetAddress loopback = InetAddress.getLoopbackAddress();
         assertEquals(Optional.of(loopback), here.ways().from(new InetSocketAddress(loopback, 9)));

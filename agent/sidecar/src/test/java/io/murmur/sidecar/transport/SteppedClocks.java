@@ -1,19 +1,19 @@
 package io.murmur.sidecar.transport;
 
-/** The clocks of a machine that sleeps, and whose wall clock is set, when a test says so. */
+/** Machine clocks that a test advances, suspends and steps. */
 final class SteppedClocks implements MachineClocks {
     static final long SECOND = 1_000_000_000L;
     static final long BEGAN_MILLIS = 1_800_000_000_000L;
 
-    private final boolean tellsSleep;
+    private final boolean hasUptime;
     private long awakeNanos = 77 * SECOND;
     private long sleptNanos;
     private long wallSetNanos;
-    /** How long a reading of the uptime takes. */
+    /** How long a read of the uptime takes. */
     private long readingNanos;
 
-    SteppedClocks(boolean tellsSleep) {
-        this.tellsSleep = tellsSleep;
+    SteppedClocks(boolean hasUptime) {
+        this.hasUptime = hasUptime;
     }
 
     void pass(long nanos) {
@@ -32,7 +32,7 @@ final class SteppedClocks implements MachineClocks {
         wallSetNanos += nanos;
     }
 
-    /** How much time truly passed since the machine started. */
+    /** Returns the real time since boot. */
     long passedNanos() {
         return awakeNanos + sleptNanos;
     }
@@ -47,11 +47,11 @@ final class SteppedClocks implements MachineClocks {
         return BEGAN_MILLIS + (passedNanos() + wallSetNanos) / 1_000_000;
     }
 
-    /** In hundredths of a second, as the kernel tells it. */
+    /** In hundredths of a second, as Linux reports it. */
     @Override
     public long uptimeNanos() {
         long uptime = passedNanos() / 10_000_000 * 10_000_000;
         awakeNanos += readingNanos;
-        return tellsSleep ? uptime : UNKNOWN;
+        return hasUptime ? uptime : UNKNOWN;
     }
 }

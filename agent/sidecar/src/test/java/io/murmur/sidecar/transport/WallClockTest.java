@@ -7,31 +7,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What an agent's time is, whatever becomes of its machine's clocks. */
+/** The agent's time across suspends and wall-clock steps. */
 class WallClockTest {
-    /** What a reading may be off by: the time since the machine started is told in hundredths of a second. */
-    private static final double OFF_SECONDS = 0.04;
+    /** The tolerance of a reading, since uptime has a resolution of 10 ms. */
+    private static final double TOLERANCE_SECONDS = 0.04;
 
     private final SteppedClocks machine = new SteppedClocks(true);
     private final WallClock clock = new WallClock(machine);
     private final long began = clock.getAsLong();
 
     @Test
-    void beginsAtWhatTheWallClockSays() {
+    void startsAtTheWallClockTime() {
         assertEquals(machine.wallMillis(), began / 1_000_000);
     }
 
     @Test
-    void countsTheTimeAsleepAtTheFirstReading() {
+    void countsASuspendAtTheFirstReading() {
         machine.pass(SECOND);
         machine.sleep(25 * SECOND);
         assertPassed(26);
         assertAhead(0);
-        assertEquals(25, clock.reckoning().sleptNanos() / 1e9, OFF_SECONDS);
+        assertEquals(25, clock.reckoning().sleptNanos() / 1e9, TOLERANCE_SECONDS);
     }
 
     @Test
-    void countsASleepWhoseWallClockWasSetBackByAsMuch() {
+    void countsASuspendThatABackwardStepHides() {
         machine.sleep(25 * SECOND);
         machine.set(-25 * SECOND);
         clock.look();
@@ -40,7 +40,7 @@ class WallClockTest {
     }
 
     @Test
-    void goesOnAsBeforeWhenTheWallClockIsSet() {
+    void isUnaffectedByWallClockSteps() {
         machine.set(-3_600 * SECOND);
         machine.pass(SECOND);
         assertPassed(1);
@@ -53,19 +53,19 @@ class WallClockTest {
     }
 
     @Test
-    void countsAWallClockThatMovesForwardAsASleepWhereTheSystemDoesNotTell() {
+    void withoutUptimeCountsAForwardStepAsASuspend() {
         SteppedClocks other = new SteppedClocks(false);
         WallClock unsure = new WallClock(other);
         long first = unsure.getAsLong();
         other.set(5 * SECOND);
-        assertEquals(5, (unsure.getAsLong() - first) / 1e9, OFF_SECONDS);
+        assertEquals(5, (unsure.getAsLong() - first) / 1e9, TOLERANCE_SECONDS);
         other.set(-5 * SECOND);
-        assertEquals(5, (unsure.getAsLong() - first) / 1e9, OFF_SECONDS);
-        assertEquals(-5, unsure.reckoning().wallAheadNanos() / 1e9, OFF_SECONDS);
+        assertEquals(5, (unsure.getAsLong() - first) / 1e9, TOLERANCE_SECONDS);
+        assertEquals(-5, unsure.reckoning().wallAheadNanos() / 1e9, TOLERANCE_SECONDS);
     }
 
     @Test
-    void takesNoBusyMachineForOneThatSlept() {
+    void doesNotMistakeASlowReadingForASuspend() {
         SteppedClocks busy = new SteppedClocks(true);
         busy.read(SECOND);
         WallClock begun = new WallClock(busy);
@@ -75,30 +75,30 @@ class WallClockTest {
     }
 
     @Test
-    void isNeverFarFromTheTimeThatPassedNorGoesBack() {
-        Random dice = new Random(7);
+    void staysMonotonicAndCloseToRealTime() {
+        Random random = new Random(7);
         long beganPassed = machine.passedNanos();
         long last = began;
         for (int i = 0; i < 10_000; i++) {
-            switch (dice.nextInt(6)) {
-                case 0 -> machine.sleep(dice.nextLong(100 * SECOND));
-                case 1 -> machine.set(dice.nextLong(-100 * SECOND, 100 * SECOND));
-                default -> machine.pass(dice.nextLong(SECOND));
+            switch (random.nextInt(6)) {
+                case 0 -> machine.sleep(random.nextLong(100 * SECOND));
+                case 1 -> machine.set(random.nextLong(-100 * SECOND, 100 * SECOND));
+                default -> machine.pass(random.nextLong(SECOND));
             }
             long now = clock.getAsLong();
             assertTrue(now >= last, "went back");
-            assertEquals((machine.passedNanos() - beganPassed) / 1e9, (now - began) / 1e9, OFF_SECONDS);
+            assertEquals((machine.passedNanos() - beganPassed) / 1e9, (now - began) / 1e9, TOLERANCE_SECONDS);
             long wall = now + clock.reckoning().wallAheadNanos();
-            assertEquals(machine.wallMillis() / 1e3, wall / 1e9, OFF_SECONDS);
+            assertEquals(machine.wallMillis() / 1e3, wall / 1e9, TOLERANCE_SECONDS);
             last = now;
         }
     }
 
     private void assertPassed(double seconds) {
-        assertEquals(seconds, (clock.getAsLong() - began) / 1e9, OFF_SECONDS);
+        assertEquals(seconds, (clock.getAsLong() - began) / 1e9, TOLERANCE_SECONDS);
     }
 
     private void assertAhead(double seconds) {
-        assertEquals(seconds, clock.reckoning().wallAheadNanos() / 1e9, OFF_SECONDS);
+        assertEquals(seconds, clock.reckoning().wallAheadNanos() / 1e9, TOLERANCE_SECONDS);
     }
 }
