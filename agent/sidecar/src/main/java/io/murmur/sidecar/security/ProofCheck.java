@@ -31,7 +31,7 @@ public final class ProofCheck {
      */
     public static Finding check(Scope scope, byte[] key, String proof, @Nullable String entry, Hash root) {
         Hasher hasher = new Hasher();
-        Hash keyHash = scope.keyHash(key, hasher);
+        Hash keyHash = scope.place(key, hasher);
         byte[] proofBytes;
         byte[] entryBytes;
         try {
