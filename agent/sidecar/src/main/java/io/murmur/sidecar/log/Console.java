@@ -47,7 +47,7 @@ public final class Console extends Handler implements AutoCloseable {
         }
         ROOT.addHandler(console);
         MURMUR.setLevel(console.getLevel());
-        LastingLog.keep();
+        LastingLog.disableReset();
         return console;
     }
 
@@ -78,7 +78,7 @@ public final class Console extends Handler implements AutoCloseable {
         if (isLoggable(line)) {
             synchronized (this) {
                 long now = nanos.getAsLong();
-                print(repeats.over(now));
+                print(repeats.closeExpired(now));
                 if (repeats.admits(line, now)) {
                     print(List.of(line));
                 } else {
@@ -92,14 +92,14 @@ public final class Console extends Handler implements AutoCloseable {
     private void scheduleSummaries() {
         if (!scheduled && !executor.isShutdown()) {
             scheduled = true;
-            var _ = executor.schedule(this::tellWhatWasLeftOut, RepeatFilter.WINDOW_NANOS, TimeUnit.NANOSECONDS);
+            var _ = executor.schedule(this::printSummaries, RepeatFilter.WINDOW_NANOS, TimeUnit.NANOSECONDS);
         }
     }
 
-    synchronized void tellWhatWasLeftOut() {
+    synchronized void printSummaries() {
         scheduled = false;
-        print(repeats.over(nanos.getAsLong()));
-        if (repeats.leavesOut()) {
+        print(repeats.closeExpired(nanos.getAsLong()));
+        if (repeats.hasSuppressed()) {
             scheduleSummaries();
         }
     }
@@ -121,6 +121,6 @@ public final class Console extends Handler implements AutoCloseable {
         previous.forEach(ROOT::addHandler);
         previous.clear();
         executor.shutdownNow();
-        print(repeats.all());
+        print(repeats.closeAll());
     }
 }

@@ -15,23 +15,23 @@ final class CutOffWatch {
      * Consecutive one-second ticks before the warning. A new leader is elected and known everywhere within a few
      * seconds.
      */
-    static final int LOOKS = 5;
+    static final int TICKS_MIN = 5;
 
     private int ticks;
 
     /** Logs one line when the agent becomes cut off, and one when it reconnects. */
-    void look(View view) {
+    void tick(View view) {
         if (view.lifecycle() != Lifecycle.READY) {
             ticks = 0; // still joining, or leaving
             return;
         }
         String reason = reason(view);
         if (reason.isEmpty()) {
-            if (ticks >= LOOKS) {
+            if (ticks >= TICKS_MIN) {
                 LOG.log(Level.INFO, "this agent has reconnected to the swarm");
             }
             ticks = 0;
-        } else if (++ticks == LOOKS) {
+        } else if (++ticks == TICKS_MIN) {
             LOG.log(Level.WARNING, "this agent is cut off from the swarm: " + reason);
         }
     }
@@ -41,6 +41,8 @@ final class CutOffWatch {
         if (roster.live() <= 1 && roster.any(member -> member.status() == Status.DEAD)) {
             return "no other member responds; check the network";
         }
-        return view.tree() != null && view.tree().cutOff() ? "no heartbeat from the root leader; check the network" : "";
+        return view.tree() != null && view.tree().cutOff()
+                ? "no heartbeat from the root leader; check the network"
+                : "";
     }
 }

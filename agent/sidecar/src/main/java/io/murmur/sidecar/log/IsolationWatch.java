@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IsolationWatch implements Observer {
     /** A running seed responds to the first request. Four retries fit into this timeout. */
-    static final long SILENCE_NANOS = 5_000_000_000L;
+    static final long SEED_TIMEOUT_NANOS = 5_000_000_000L;
 
     /** An agent that gets no response retries every few seconds, so this much silence clears the trouble. */
     static final long QUIET_NANOS = 60_000_000_000L;
 
     /** Rejected datagrams before the trouble is raised. A single one may be stray traffic. */
-    static final int CALLS = 3;
+    static final int REJECTIONS_MIN = 3;
 
     private volatile List<HostPort> seeds;
     private final Troubles troubles;
@@ -46,9 +46,9 @@ public final class IsolationWatch implements Observer {
                     + switch (opening) {
                         case OTHER_KEY -> "its first key is not among this agent's security.keys";
                         case OTHER_SWARM -> "it has a different swarm.id";
-                        case OTHER_VERSION -> "it uses envelope version 1, which security.envelopeMin rejects; upgrade it";
-                        default ->
-                            "it has a different key or swarm.id, or the datagrams are corrupted in transit";
+                        case OTHER_VERSION ->
+                            "it uses envelope version 1, which security.envelopeMin rejects; upgrade it";
+                        default -> "it has a different key or swarm.id, or the datagrams are corrupted in transit";
                     };
         }
     }
@@ -73,7 +73,7 @@ public final class IsolationWatch implements Observer {
     }
 
     @Override
-    public synchronized void unopened(Opening opening, InetSocketAddress from) {
+    public synchronized void openFailed(Opening opening, InetSocketAddress from) {
         boolean noise = opening == Opening.MALFORMED || opening == Opening.REPLAYED;
         if (!noise) {
             rejections++;
@@ -95,12 +95,12 @@ public final class IsolationWatch implements Observer {
         boolean joined;
         @Nullable Rejection rejection;
         synchronized (this) {
-            timedOut = joining && now - joiningNanos >= SILENCE_NANOS;
+            timedOut = joining && now - joiningNanos >= SEED_TIMEOUT_NANOS;
             joined = !joining;
             if (now - rejectedNanos >= QUIET_NANOS) {
                 rejections = 0;
             }
-            rejection = rejections >= CALLS ? last : null;
+            rejection = rejections >= REJECTIONS_MIN ? last : null;
         }
         if (timedOut) {
             troubles.begin(Trouble.SEEDS, seedsReason());
@@ -120,6 +120,6 @@ public final class IsolationWatch implements Observer {
                 : "agent.join: " + seeds.stream().map(HostPort::toString).collect(Collectors.joining(", "));
         return "no answer from any seed (" + tried
                 + "), retrying: check that the name resolves, and that an agent runs there, is reachable over UDP"
-+ " and has the same security.keys and swarm.id";
+                + " and has the same security.keys and swarm.id";
     }
 }

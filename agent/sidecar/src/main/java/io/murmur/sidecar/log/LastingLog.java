@@ -14,19 +14,19 @@ public final class LastingLog extends LogManager {
      */
     public static final String PROPERTY = "java.util.logging.manager";
 
-    private static volatile boolean kept;
+    private static volatile boolean resetDisabled;
 
     /** Called by the JDK. */
     public LastingLog() {}
 
     /** Makes all later resets no-ops. */
-    static void keep() {
-        kept = true;
+    static void disableReset() {
+        resetDisabled = true;
     }
 
     @Override
     public void reset() {
-        if (!kept) {
+        if (!resetDisabled) {
             super.reset();
         }
     }

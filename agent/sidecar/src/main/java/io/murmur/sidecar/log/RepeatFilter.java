@@ -12,7 +12,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 
 /**
- * Rate-limits the log. Within a one-minute window it admits each line once, and at most {@value #DIFFERENT_MAX} lines
+ * Rate-limits the log. Within a one-minute window it admits each line once, and at most {@value #DISTINCT_MAX} lines
  * of one kind (same logger and template). The rest are counted, and summarised when the window closes. Guarded by its
  * {@link Console}.
  */
@@ -20,7 +20,7 @@ final class RepeatFilter {
     static final long WINDOW_NANOS = 60_000_000_000L;
 
     /** The maximum number of distinct lines of one kind in a window. */
-    static final int DIFFERENT_MAX = 10;
+    static final int DISTINCT_MAX = 10;
 
     /** The maximum number of open windows. Beyond it, the oldest closes early. */
     static final int KINDS_MAX = 256;
@@ -28,22 +28,22 @@ final class RepeatFilter {
     private static final Formatter TEXT = new SimpleFormatter();
 
     /** The open windows by logger and template, oldest first. */
-    private final Map<String, Kind> kinds = new LinkedHashMap<>();
+    private final Map<String, Window> kinds = new LinkedHashMap<>();
 
     /** One window of lines that differ only in their parameters. */
-    private static final class Kind {
+    private static final class Window {
         private final long sinceNanos;
         private final Set<String> admitted = new HashSet<>();
         private LogRecord last;
         private int suppressed;
 
-        Kind(LogRecord first, long sinceNanos) {
+        Window(LogRecord first, long sinceNanos) {
             this.last = first;
             this.sinceNanos = sinceNanos;
         }
 
         boolean admits(LogRecord line) {
-            boolean admits = admitted.size() < DIFFERENT_MAX && admitted.add(TEXT.formatMessage(line));
+            boolean admits = admitted.size() < DISTINCT_MAX && admitted.add(TEXT.formatMessage(line));
             if (!admits) {
                 last = line;
                 suppressed++;
@@ -63,16 +63,16 @@ final class RepeatFilter {
 
     /** Returns whether to print a line, and counts it if not. */
     boolean admits(LogRecord line, long nowNanos) {
-        return kinds.computeIfAbsent(line.getLoggerName() + " " + line.getMessage(), _ -> new Kind(line, nowNanos))
+        return kinds.computeIfAbsent(line.getLoggerName() + " " + line.getMessage(), _ -> new Window(line, nowNanos))
                 .admits(line);
     }
 
     /** Closes the expired windows and returns their summaries. */
-    List<LogRecord> over(long nowNanos) {
+    List<LogRecord> closeExpired(long nowNanos) {
         List<LogRecord> summaries = new ArrayList<>();
-        Iterator<Kind> oldestFirst = kinds.values().iterator();
+        Iterator<Window> oldestFirst = kinds.values().iterator();
         while (oldestFirst.hasNext()) {
-            Kind kind = oldestFirst.next();
+            Window kind = oldestFirst.next();
             if (nowNanos - kind.sinceNanos < WINDOW_NANOS && kinds.size() <= KINDS_MAX) {
                 break;
             }
@@ -85,17 +85,17 @@ final class RepeatFilter {
     }
 
     /** Closes all windows and returns their summaries. */
-    List<LogRecord> all() {
+    List<LogRecord> closeAll() {
         List<LogRecord> summaries = kinds.values().stream()
                 .filter(kind -> kind.suppressed > 0)
-                .map(Kind::summary)
+                .map(Window::summary)
                 .toList();
         kinds.clear();
         return summaries;
     }
 
     /** Returns whether any suppressed line awaits its summary. */
-    boolean leavesOut() {
+    boolean hasSuppressed() {
         return kinds.values().stream().anyMatch(kind -> kind.suppressed > 0);
     }
 }

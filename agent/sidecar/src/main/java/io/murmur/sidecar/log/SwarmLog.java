@@ -33,8 +33,8 @@ public final class SwarmLog implements Observer, AutoCloseable {
     /** The minimum interval between two lines of one kind. Updates from a large swarm arrive over several seconds. */
     private static final long INTERVAL_NANOS_MIN = 5_000_000_000L;
 
-    private final Map<MemberNews, MemberList> pending = new EnumMap<>(MemberNews.class);
-    private final Map<MemberNews, Long> loggedNanos = new EnumMap<>(MemberNews.class);
+    private final Map<MemberTransition, MemberList> pending = new EnumMap<>(MemberTransition.class);
+    private final Map<MemberTransition, Long> loggedNanos = new EnumMap<>(MemberTransition.class);
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("murmur-swarm-log").factory());
     private volatile boolean joining;
@@ -44,7 +44,7 @@ public final class SwarmLog implements Observer, AutoCloseable {
     public void begin(Node started) {
         node = started;
         CutOffWatch watch = new CutOffWatch();
-        var _ = executor.scheduleAtFixedRate(() -> watch.look(started.view()), 1, 1, TimeUnit.SECONDS);
+        var _ = executor.scheduleAtFixedRate(() -> watch.tick(started.view()), 1, 1, TimeUnit.SECONDS);
     }
 
     @Override
@@ -78,33 +78,34 @@ public final class SwarmLog implements Observer, AutoCloseable {
         }
     }
 
-
     private void coalesce(Event.MemberChanged change) {
-        MemberNews transition = MemberNews.of(change);
-        if (transition == MemberNews.JOINED && joining) {
-            transition = MemberNews.MET;
+        MemberTransition transition = MemberTransition.of(change);
+        if (transition == MemberTransition.JOINED && joining) {
+            transition = MemberTransition.DISCOVERED;
         }
         if (LOG.isLoggable(transition.level())) {
             coalesce(transition, change.member());
         }
     }
 
-    private synchronized void coalesce(MemberNews transition, Member member) {
+    private synchronized void coalesce(MemberTransition transition, Member member) {
         if (pending.computeIfAbsent(transition, _ -> new MemberList()).add(member)) {
-            long wait = loggedNanos.getOrDefault(transition, System.nanoTime() - INTERVAL_NANOS_MIN) + INTERVAL_NANOS_MIN - System.nanoTime();
+            long wait = loggedNanos.getOrDefault(transition, System.nanoTime() - INTERVAL_NANOS_MIN)
+                    + INTERVAL_NANOS_MIN
+                    - System.nanoTime();
             after(Math.max(COALESCE_NANOS, wait), () -> flush(transition));
         }
     }
 
-    private void flush(MemberNews transition) {
+    private void flush(MemberTransition transition) {
         MemberList members;
         synchronized (this) {
-            members = Objects.requireNonNull(pending.remove(transition), "a flush is scheduled only after a member is added");
+            members = Objects.requireNonNull(
+                    pending.remove(transition), "a flush is scheduled only after a member is added");
             loggedNanos.put(transition, System.nanoTime());
         }
         LOG.log(transition.level(), transition.message(members.count()), members);
     }
-
 
     private void onElection(TreeEvent.Elected elected) {
         String group = (elected.level() == 0 ? "group " : "level " + elected.level() + " group ") + id(elected.group());
@@ -145,7 +146,6 @@ public final class SwarmLog implements Observer, AutoCloseable {
         return HexFormat.of().toHexDigits(id);
     }
 
-
     private void logAsync(Level level, String message, Object... parameters) {
         after(0, () -> LOG.log(level, message, parameters));
     }
@@ -161,7 +161,8 @@ public final class SwarmLog implements Observer, AutoCloseable {
     public void close() {
         executor.shutdownNow();
         synchronized (this) {
-            pending.forEach((transition, members) -> LOG.log(transition.level(), transition.message(members.count()), members));
+            pending.forEach(
+                    (transition, members) -> LOG.log(transition.level(), transition.message(members.count()), members));
             pending.clear();
         }
     }

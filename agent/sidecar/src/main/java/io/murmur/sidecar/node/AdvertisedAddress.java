@@ -52,7 +52,8 @@ record AdvertisedAddress(Address address, boolean chosen, String reason) {
         for (Links.Link link : links.links()) {
             Optional<InetAddress> best = best(link.addresses().stream(), ipv4Only);
             if (best.isPresent()) {
-                return chosen(best.get(), bound, "the address of " + link.name() + ", since there is no route to a seed");
+                return chosen(
+                        best.get(), bound, "the address of " + link.name() + ", since there is no route to a seed");
             }
         }
         return chosen(InetAddress.getLoopbackAddress(), bound, "this machine has no routable address");
@@ -67,8 +68,8 @@ record AdvertisedAddress(Address address, boolean chosen, String reason) {
         try {
             InetSocketAddress socket = hostPort.resolve();
             if (socket.getAddress().isAnyLocalAddress() || Addresses.needsZone(socket.getAddress())) {
-                throw new IllegalArgumentException("agent.advertise: other agents cannot send to " + Addresses.text(socket)
-+ "; set a routable address of this machine");
+                throw new IllegalArgumentException("agent.advertise: other agents cannot send to "
+                        + Addresses.text(socket) + "; set a routable address of this machine");
             }
             return Addresses.of(socket);
         } catch (IOException e) {
@@ -81,7 +82,7 @@ record AdvertisedAddress(Address address, boolean chosen, String reason) {
      * loopback.
      */
     private static Optional<InetAddress> sourceAddress(Address seed, Links links, boolean ipv4Only) {
-        return best(links.ways().from(Addresses.socket(seed)).stream(), ipv4Only);
+        return best(links.routing().sourceAddress(Addresses.socket(seed)).stream(), ipv4Only);
     }
 
     /** Returns the first routable IPv4 address, or else the first IPv6 one unless {@code ipv4Only} is set. */
@@ -95,7 +96,7 @@ record AdvertisedAddress(Address address, boolean chosen, String reason) {
     }
 
     /** Logs the address if the agent picked it. */
-    AdvertisedAddress tell() {
+    AdvertisedAddress log() {
         if (chosen) {
             LOG.log(
                     Logger.Level.INFO,
@@ -107,13 +108,14 @@ record AdvertisedAddress(Address address, boolean chosen, String reason) {
     }
 
     /** Raises a trouble if no route to a seed starts at the advertised address, and clears it otherwise. */
-    void look(List<Address> seeds, Links links, Troubles troubles) {
+    void check(List<Address> seeds, Links links, Troubles troubles) {
         if (!chosen) {
             return;
         }
         boolean ipv4Only = Addresses.socket(address).getAddress() instanceof Inet4Address;
-        List<InetAddress> sources =
-                seeds.stream().flatMap(seed -> sourceAddress(seed, links, ipv4Only).stream()).toList();
+        List<InetAddress> sources = seeds.stream()
+                .flatMap(seed -> sourceAddress(seed, links, ipv4Only).stream())
+                .toList();
         InetAddress advertised = Addresses.socket(address).getAddress();
         if (sources.isEmpty() || sources.contains(advertised)) {
             troubles.end(Trouble.ADDRESS, "this agent reaches its seeds from its advertised address again");

@@ -48,7 +48,7 @@ record AgentStart(Config config, Store store, NettyHost host, Extension.Factory 
     }
 
     /** Creates and starts the agent, replacing any previous one. Runs on the event loop. */
-    void begin(Member self, RestoredState restored, SeedList seeds) {
+    void start(Member self, RestoredState restored, SeedList seeds) {
         Hasher hasher = new Hasher();
         HeapShares heap = HeapShares.of(config);
         Limits limits = config.settings().limits();

@@ -33,7 +33,7 @@ final class BackgroundTasks implements Observer {
                 Thread.ofVirtual().name(name).factory());
     }
 
-    void begin(Node node, Seeds seeds, AdvertisedAddress advertised, Config config) {
+    void start(Node node, Seeds seeds, AdvertisedAddress advertised, Config config) {
         if (!config.store().dataDir().isEmpty()) {
             every(saver, config.store().interval().nanos(), store::save);
         }
@@ -42,7 +42,7 @@ final class BackgroundTasks implements Observer {
             if (seeds.configured()) {
                 SeedList now = seeds.resolve();
                 node.seeds(now);
-                advertised.look(now.addresses(), Links.now(), node.troubles());
+                advertised.check(now.addresses(), Links.now(), node.troubles());
             }
         });
     }
@@ -59,7 +59,7 @@ final class BackgroundTasks implements Observer {
     }
 
     /** Runs a task once on the resolver thread, after any resolution in progress. */
-    void soon(Runnable task) {
+    void onResolver(Runnable task) {
         if (!resolver.isShutdown()) {
             resolver.execute(task);
         }
@@ -68,7 +68,7 @@ final class BackgroundTasks implements Observer {
     @Override
     public void event(Event event) {
         if (event instanceof Event.Refuted(long incarnation) && !saver.isShutdown()) {
-            saver.execute(() -> store.incarnation(incarnation));
+            saver.execute(() -> store.saveIncarnation(incarnation));
         }
     }
 
@@ -76,7 +76,7 @@ final class BackgroundTasks implements Observer {
      * Stops, waiting for a running save without interrupting it. A task blocked on DNS may continue, but has no effect
      * on a stopped agent.
      */
-    void end() {
+    void stop() {
         resolver.shutdown();
         saver.shutdown();
         try {

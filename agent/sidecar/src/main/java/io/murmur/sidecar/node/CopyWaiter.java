@@ -33,7 +33,8 @@ final class CopyWaiter {
      * Completes with the number of agents known to have the entry, including this one, once it reaches {@code wanted}
      * or the timeout passes.
      */
-    static CompletableFuture<Integer> await(NettyHost host, EventLoop loop, Entry entry, int wanted, long timeoutNanos) {
+    static CompletableFuture<Integer> await(
+            NettyHost host, EventLoop loop, Entry entry, int wanted, long timeoutNanos) {
         CopyWaiter waiter = new CopyWaiter(host, loop, entry, wanted, timeoutNanos);
         loop.execute(() -> waiter.poll(PAUSE_NANOS_MIN));
         return waiter.result;

@@ -17,7 +17,7 @@ final class CountRequests implements Observer {
     private final Map<Integer, CompletableFuture<Counted>> pending = new ConcurrentHashMap<>();
 
     /** Starts a count, and returns whether a request was sent. Runs on the event loop. */
-    boolean begin(Agent agent, long nowNanos, CompletableFuture<Counted> result) {
+    boolean start(Agent agent, long nowNanos, CompletableFuture<Counted> result) {
         if (!(agent.extension() instanceof Hierarchy hierarchy)) {
             result.complete(new Counted.Flat());
             return false;

@@ -26,17 +26,17 @@ public final class DecisionBoard {
 
     /** Publishes a new view if anything has changed. Runs on the event loop. */
     @SuppressWarnings("ReferenceEquality") // a restarted agent has a new instance, whose version starts over
-    void look(Agent agent) {
+    void refresh(Agent agent) {
         Decisions decisions = of(agent);
         if (decisions == null || (decisions == published && decisions.version() == version)) {
             return;
         }
         published = decisions;
         version = decisions.version();
-        show(decisions.view());
+        publish(decisions.view());
     }
 
-    synchronized void show(DecisionView next) {
+    synchronized void publish(DecisionView next) {
         view = next;
         notifyAll();
     }
@@ -52,7 +52,8 @@ public final class DecisionBoard {
      * @param find returns null to keep waiting
      * @return the result, or null on timeout
      */
-    public <T> @Nullable T await(Function<DecisionView, @Nullable T> find, long timeoutNanos) throws InterruptedException {
+    public <T> @Nullable T await(Function<DecisionView, @Nullable T> find, long timeoutNanos)
+            throws InterruptedException {
         long deadlineNanos = System.nanoTime() + timeoutNanos;
         DecisionView seen = view;
         T found = find.apply(seen);

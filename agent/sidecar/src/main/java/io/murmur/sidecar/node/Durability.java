@@ -36,14 +36,14 @@ final class Durability {
 
     /** Returns the reason for rejecting writes, or null if they are accepted. */
     @Nullable
-    Unsaved objection() {
+    Unsaved rejection() {
         String reason = troubles.reason(Trouble.STORE);
-boolean fails = settings.whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
+        boolean fails = settings.whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
         return fails ? new Unsaved("The write was rejected. " + reason) : null;
     }
 
     /** Completes with a write's outcome, after a sync if the configuration requires one. */
-    <T> CompletableFuture<T> kept(T outcome) {
+    <T> CompletableFuture<T> acknowledge(T outcome) {
         boolean written = outcome instanceof Outcome.Written || outcome instanceof JointOutcome.Written;
         if (settings.sync() != Sync.ALWAYS || !written) {
             return CompletableFuture.completedFuture(outcome);
@@ -51,7 +51,7 @@ boolean fails = settings.whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
         return saved().handle((saved, failure) -> {
             if (failure != null) {
                 throw new CompletionException(new Unsaved(
-                        "The write was applied, but is not on disk yet: " + StoreException.why(failure)));
+                        "The write was applied, but is not on disk yet: " + StoreException.describe(failure)));
             }
             return outcome;
         });
@@ -62,7 +62,7 @@ boolean fails = settings.whenFailed() == WhenFailed.REFUSE && !reason.isEmpty();
      *
      * @param isLate whether a result means that the disk was too slow
      */
-    <T> CompletableFuture<T> retried(Supplier<CompletableFuture<T>> operation, Predicate<T> isLate) {
+    <T> CompletableFuture<T> withRetry(Supplier<CompletableFuture<T>> operation, Predicate<T> isLate) {
         return operation.get().thenCompose(result -> {
             CompletableFuture<T> first = CompletableFuture.completedFuture(result);
             return isLate.test(result)

@@ -37,7 +37,8 @@ final class ExtensionFactory {
     }
 
     private static Extension groups(Config config, Store store, AgentContext local, @Nullable Decisions decisions) {
-        return new Hierarchy(local, config.hierarchy(), KnownTree.NONE, store.keeper(), ValueInterner.NONE, decisions);
+        return new Hierarchy(
+                local, config.hierarchy(), KnownTree.NONE, store.elections(), ValueInterner.NONE, decisions);
     }
 
     private Decisions decisions(AgentContext local) {

@@ -60,7 +60,7 @@ public final class Inquiries implements Observer {
                         .filter(member -> !responses.containsKey(member.id())
                                 && member.id() != node.self().id())
                         .forEach(member -> {
-                            var _ = node.ask((agent, now) -> { // may fail: a stopped agent need not retry
+                            var _ = node.execute((agent, now) -> { // may fail: a stopped agent need not retry
                                 agent.remind(now, inquiry, member);
                                 return true;
                             });
@@ -100,7 +100,7 @@ public final class Inquiries implements Observer {
         if (own != null) {
             own.add(node.self().id(), Bytes.of(response));
         } else if (!inquiry.asker().equals(node.self().address())) { // otherwise a local query has timed out
-            var _ = node.ask((agent, now) -> {
+            var _ = node.execute((agent, now) -> {
                 agent.answer(now, inquiry, Bytes.of(response));
                 return true;
             });

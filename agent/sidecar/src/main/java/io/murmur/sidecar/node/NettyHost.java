@@ -66,7 +66,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private final TreeViewCache treeCache = new TreeViewCache();
     private final DecisionBoard decisions = new DecisionBoard();
     private final List<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
-    private final WaitingWork deferred = new WaitingWork(clock);
+    private final DeferredWork deferred = new DeferredWork(clock);
     private boolean draining;
     private boolean writeTimeoutScheduled;
     private @Nullable Agent agent;
@@ -122,12 +122,12 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         peers.seeds(seeds.addresses());
         running.start(time.now(running), seeds);
         running.await(time.now(running), dead);
-        time.begin(loop, this::settle);
+        time.start(loop, this::settle);
         settle();
     }
 
     /** Applies the reloadable settings and keys. */
-    void take(Config config, Keyring keyring) {
+    void reload(Config config, Keyring keyring) {
         writes.waitNanosMax(config.api().writeWait().nanos());
         envelope.keyring(keyring);
     }
@@ -177,7 +177,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     private void scheduleWriteTimeout() {
         if (!writeTimeoutScheduled && !writes.isEmpty()) {
             writeTimeoutScheduled = true;
-            long delay = Math.max(0, writes.waitEndsNanos() - clock.getAsLong());
+            long delay = Math.max(0, writes.deadlineNanos() - clock.getAsLong());
             var _ = loop.schedule(this::onWriteTimeout, delay, TimeUnit.NANOSECONDS);
         }
     }
@@ -206,7 +206,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         deferred.clear();
         writes.abandon();
         timers.stop();
-        time.end();
+        time.stop();
     }
 
     /** Closes the socket. Blocks, so it must not run on the event loop. */
@@ -226,11 +226,11 @@ final class NettyHost implements Host, DatagramPort.Receiver {
         observer.received(result, length);
         if (result == Opening.OPENED) {
             Address sender = Addresses.of(from);
-            peers.heard(sender, envelope.version());
-            peers.at(sender).heardUnder(envelope.keyNumber());
+            peers.onReceived(sender, envelope.version());
+            peers.at(sender).recordKey(envelope.keyId());
             receive(running, sender, envelope.sentMillis(), envelope.plain(), envelope.length());
-        } else if (peers.isStranger(Addresses.of(from))) {
-            observer.unopened(result, from);
+        } else if (peers.isNonMember(Addresses.of(from))) {
+            observer.openFailed(result, from);
         }
     }
 
@@ -254,7 +254,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     /** Runs deferred work for one time slice, then yields so that the event loop can read probes. */
     private void drainDeferred() {
         draining = false; // if an Error escapes, the next read must still restart the work
-        draining = deferred.turn();
+        draining = deferred.runSlice();
         if (draining) {
             // a plain task would run before the event loop polls the socket; a timer runs after it
             var _ = loop.schedule(
@@ -308,16 +308,16 @@ final class NettyHost implements Host, DatagramPort.Receiver {
             writes.drain(running, time.now(running));
             publishView(running);
             observer.shown();
-            writes.takeMade().forEach(WriteQueue.Made::tell);
+            writes.removeFinished().forEach(WriteQueue.Finished::complete);
         }
         port.flush();
     }
 
     private void publishView(Agent running) {
-        decisions.look(running);
+        decisions.refresh(running);
         View previous = view;
         TreeView tree = treeCache.get(running, clock.getAsLong());
-        if (previous == null || !previous.shows(running, tree)) {
+        if (previous == null || !previous.isCurrent(running, tree)) {
             View now = View.of(running, tree);
             view = now;
             if (tree != null && previous != null && !Objects.equals(now.leadership(), previous.leadership())) {
@@ -330,11 +330,11 @@ final class NettyHost implements Host, DatagramPort.Receiver {
      * Adds a listener that runs on the event loop for every new {@link Leadership}, lease renewals included.
      * Thread-safe.
      */
-    void listen(Runnable listener) {
+    void addLeadershipListener(Runnable listener) {
         leadershipListeners.add(listener);
     }
 
-    void forget(Runnable listener) {
+    void removeLeadershipListener(Runnable listener) {
         leadershipListeners.remove(listener);
     }
 
@@ -345,7 +345,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
 
     /** Converts the agent's time to wall-clock milliseconds. Thread-safe. */
     long wallMillis(long nanos) {
-        return (nanos + clock.reckoning().wallAheadNanos()) / 1_000_000;
+        return (nanos + clock.offsets().wallAheadNanos()) / 1_000_000;
     }
 
     // --- outputs ---------------------------------------------------------------------------------------------------
@@ -359,14 +359,14 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     @Override
     public void send(Address to, DatagramWriter datagram) {
         Peers.Peer peer = peers.at(to);
-        Peers.Speech versions = peers.speech(to, peer, envelope.oneIsSpoken());
+        Peers.Versions versions = peers.versions(to, peer, envelope.isVersionOneInUse());
         // during key rotation, a peer that has only the old key must not be cut off
-        int keys = peer.sealsUnder(envelope.firstKeyNumber()) ? 1 : envelope.keyCount();
+        int keys = peer.usesKey(envelope.primaryKeyId()) ? 1 : envelope.keyCount();
         for (int key = 0; key < keys; key++) {
-            if (versions != Peers.Speech.TWO) {
+            if (versions != Peers.Versions.TWO) {
                 send(peer, 1, key, datagram);
             }
-            if (versions != Peers.Speech.ONE) {
+            if (versions != Peers.Versions.ONE) {
                 send(peer, 2, key, datagram);
             }
         }
@@ -394,7 +394,7 @@ final class NettyHost implements Host, DatagramPort.Receiver {
     @Override
     public void observe(Event event) {
         if (event instanceof Event.ContentFetched(Hash content, Bytes bytes)) {
-            contents.keep(content, bytes);
+            contents.put(content, bytes);
         }
         if (event instanceof TreeEvent) {
             treeCache.invalidate();

@@ -44,7 +44,7 @@ public final class Node implements AutoCloseable {
     private final AgentStart start;
     private final Seeds seeds;
     private final BackgroundTasks tasks;
-    private final LongValues values;
+    private final LargeValues values;
     private final OpenRequests requests;
     private final NetworkWatch network;
     private final PatternWatch patterns;
@@ -76,7 +76,7 @@ public final class Node implements AutoCloseable {
         this.seeds = seeds;
         this.self = self;
         this.tasks = tasks;
-        this.values = new LongValues(store.contents(), requests.contents(), this::view);
+        this.values = new LargeValues(store.contents(), requests.contents(), this::view);
         this.requests = requests;
         this.network = network;
         this.patterns = patterns;
@@ -117,17 +117,17 @@ public final class Node implements AutoCloseable {
             SeedList first = seeds.resolve();
             AdvertisedAddress address = AdvertisedAddress.of(
                             config.agent().advertise(), host.bound(), first.addresses(), Links.now())
-                    .tell();
+                    .log();
             AgentStart start = new AgentStart(config, store, host, ExtensionFactory.of(config, store));
             Member self = start.self(address.address(), Member.following(restored.incarnation()));
-            store.incarnation(self.incarnation());
+            store.saveIncarnation(self.incarnation());
             Node node = new Node(
                     config, loop, store, host, start, seeds, self, tasks, requests, network, patterns, troubles, left);
-            identity.onGone(() -> tasks.soon(node::resume));
-            loop.submit(() -> start.begin(self, restored, first)).sync();
-            patterns.begin(() -> node.view().roster().live());
-            store.follow(() -> node.view().holdings());
-            tasks.begin(node, seeds, address, config);
+            identity.onGone(() -> tasks.onResolver(node::resume));
+            loop.submit(() -> start.start(self, restored, first)).sync();
+            patterns.start(() -> node.view().roster().live());
+            store.track(() -> node.view().savedState());
+            tasks.start(node, seeds, address, config);
             return node;
         } catch (RuntimeException | InterruptedException e) {
             host.closePort();
@@ -137,7 +137,7 @@ public final class Node implements AutoCloseable {
 
     /** Returns the name of an agent with this configuration. */
     public static String name(Config config) {
-        return Names.of(config.agent().name(), Member.NAME_BYTES_MAX);
+        return AgentName.of(config.agent().name(), Member.NAME_BYTES_MAX);
     }
 
     /**
@@ -151,13 +151,13 @@ public final class Node implements AutoCloseable {
         }
         RestoredState restored = last.restored(self);
         Member next = self.with(Member.following(restored.incarnation()), Status.ALIVE);
-        store.incarnation(next.incarnation());
+        store.saveIncarnation(next.incarnation());
         SeedList first = seeds.resolve();
         onLoop(
                 () -> {
                     if (!stopped) {
                         self = next;
-                        start.begin(next, restored, first);
+                        start.start(next, restored, first);
                     }
                 },
                 new CompletableFuture<>());
@@ -204,11 +204,11 @@ public final class Node implements AutoCloseable {
     public CompletableFuture<Void> take(Config next, Keyring keyring) {
         config = next;
         seeds.configure(next.agent().join());
-        tasks.soon(() -> seeds(seeds.resolve()));
+        tasks.onResolver(() -> seeds(seeds.resolve()));
         CompletableFuture<Void> applied = new CompletableFuture<>();
         onLoop(
                 () -> {
-                    host.take(next, keyring);
+                    host.reload(next, keyring);
                     applied.complete(null);
                 },
                 applied);
@@ -243,11 +243,11 @@ public final class Node implements AutoCloseable {
      * must not block. It must detect lease expiry itself, because the event loop may stall.
      */
     public void listen(Runnable listener) {
-        host.listen(listener);
+        host.addLeadershipListener(listener);
     }
 
     public void forget(Runnable listener) {
-        host.forget(listener);
+        host.removeLeadershipListener(listener);
     }
 
     // --- commands --------------------------------------------------------------------------------------------------
@@ -298,7 +298,7 @@ public final class Node implements AutoCloseable {
         return values.read(
                 reference.reference(),
                 reference.referenceBytes(),
-                () -> ask((agent, now) -> agent.fetch(now, reference)));
+                () -> execute((agent, now) -> agent.fetch(now, reference)));
     }
 
     /** Fetches a member's public key and completes with its writer identity, or with null if it does not respond. */
@@ -306,7 +306,7 @@ public final class Node implements AutoCloseable {
         return values.read(
                         PublicKeyContent.of(member),
                         PublicKeyContent.BYTES,
-                        () -> ask((agent, now) -> agent.fetchKey(now, member)))
+                        () -> execute((agent, now) -> agent.fetchKey(now, member)))
                 .<@Nullable Writer>thenApply(key -> key == null ? null : OwnerKey.writerOf(key));
     }
 
@@ -332,17 +332,17 @@ public final class Node implements AutoCloseable {
      * Estimates how far the group has converged on the entry with a key hash. Completes with null if there is no data.
      */
     public CompletableFuture<Convergence.@Nullable Estimate> convergence(Hash keyHash) {
-        return ask((agent, now) -> agent.convergence(keyHash));
+        return execute((agent, now) -> agent.convergence(keyHash));
     }
 
     public Inquiries inquiries() {
-        return requests.inquiries();
+        return requests.queries();
     }
 
     /** Counts the swarm's agents, and those that have the same state. */
     public CompletableFuture<Counted> count() {
         CompletableFuture<Counted> result = new CompletableFuture<>();
-        onLoop(() -> host.command((agent, now) -> requests.counts().begin(agent, now, result)), result);
+        onLoop(() -> host.command((agent, now) -> requests.counts().start(agent, now, result)), result);
         return result;
     }
 
@@ -354,7 +354,7 @@ public final class Node implements AutoCloseable {
 
     /** Takes a dead member out of service. Completes with whether it is now out of service. */
     public CompletableFuture<Boolean> dismiss(long member) {
-        return ask((agent, now) -> agent.dismiss(now, member));
+        return execute((agent, now) -> agent.dismiss(now, member));
     }
 
     /** Returns the published questions and results, which stay empty in a swarm without voting. */
@@ -364,33 +364,32 @@ public final class Node implements AutoCloseable {
 
     /** A call into the agent's decision protocol. */
     @FunctionalInterface
-    public interface Deciding<T> {
-        T by(Decisions decisions, long nowNanos);
+    public interface DecisionCommand<T> {
+        T apply(Decisions decisions, long nowNanos);
     }
 
     /** Runs a command on the decision protocol. Fails in a swarm without voting, and while the agent is silent. */
-    public <T> CompletableFuture<T> decide(Deciding<T> command) {
-        return ask((agent, now) -> {
+    public <T> CompletableFuture<T> decide(DecisionCommand<T> command) {
+        return execute((agent, now) -> {
             Decisions decisions = DecisionBoard.of(agent);
-// a silent agent shares its key pair with a duplicate, which may vote differently
-if (decisions == null || agent.lifecycle() == Lifecycle.SILENT) {
-                throw NettyHost
-                        .notRunning();
+            // a silent agent shares its key pair with a duplicate, which may vote differently
+            if (decisions == null || agent.lifecycle() == Lifecycle.SILENT) {
+                throw NettyHost.notRunning();
             }
-            return command.by(decisions, now);
+            return command.apply(decisions, now);
         });
     }
 
     /** Casts this agent's ballot. The event loop waits only briefly for the disk, so a slow save is retried once. */
     public CompletableFuture<VoteOutcome> vote(Hash question, int choice) {
-        return durability.retried(
+        return durability.withRetry(
                 () -> decide((decisions, now) -> decisions.vote(now, question, choice)),
                 outcome -> outcome == VoteOutcome.NOT_SAVED);
     }
 
     /** Leaves the swarm. Completes when the other members have been notified. */
     public CompletableFuture<Void> leave() {
-        CompletableFuture<Boolean> leaving = ask((agent, now) -> {
+        CompletableFuture<Boolean> leaving = execute((agent, now) -> {
             agent.leave(now);
             return true;
         });
@@ -398,7 +397,7 @@ if (decisions == null || agent.lifecycle() == Lifecycle.SILENT) {
     }
 
     /** Runs a command on the event loop. */
-    <T extends @Nullable Object> CompletableFuture<T> ask(NettyHost.Command<T> command) {
+    <T extends @Nullable Object> CompletableFuture<T> execute(NettyHost.Command<T> command) {
         CompletableFuture<T> result = new CompletableFuture<>();
         onLoop(() -> result.complete(host.command(command)), result);
         return result;
@@ -413,13 +412,13 @@ if (decisions == null || agent.lifecycle() == Lifecycle.SILENT) {
     }
 
     private <T> CompletableFuture<T> write(NettyHost.Command<T> conditional) {
-        Unsaved rejection = durability.objection();
+        Unsaved rejection = durability.rejection();
         if (rejection != null) {
             return CompletableFuture.failedFuture(rejection);
         }
         CompletableFuture<T> outcome = new CompletableFuture<>();
         onLoop(() -> host.write(conditional, outcome), outcome);
-        return outcome.thenCompose(durability::kept);
+        return outcome.thenCompose(durability::acknowledge);
     }
 
     private void onLoop(Runnable task, CompletableFuture<?> result) {
@@ -461,7 +460,7 @@ if (decisions == null || agent.lifecycle() == Lifecycle.SILENT) {
 
     private void stop() {
         stopped = true;
-        tasks.end();
+        tasks.stop();
         loop.submit(host::stop).syncUninterruptibly();
         host.closePort();
     }

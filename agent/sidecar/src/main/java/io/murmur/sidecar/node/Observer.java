@@ -17,7 +17,7 @@ public interface Observer {
     default void received(Opening result, int bytes) {}
 
     /** Called when a datagram cannot be decrypted. The source address may be spoofed. */
-    default void unopened(Opening result, InetSocketAddress from) {}
+    default void openFailed(Opening result, InetSocketAddress from) {}
 
     /** Called for every datagram sent; {@code bytes} is the size of its UDP payload. */
     default void sent(int bytes) {}
@@ -51,8 +51,8 @@ public interface Observer {
             }
 
             @Override
-            public void unopened(Opening result, InetSocketAddress from) {
-                all.forEach(observer -> observer.unopened(result, from));
+            public void openFailed(Opening result, InetSocketAddress from) {
+                all.forEach(observer -> observer.openFailed(result, from));
             }
 
             @Override

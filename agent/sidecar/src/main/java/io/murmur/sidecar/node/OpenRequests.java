@@ -3,13 +3,13 @@ package io.murmur.sidecar.node;
 import java.util.List;
 
 /** The agent's pending requests to other agents. */
-record OpenRequests(ContentRequests contents, CountRequests counts, Inquiries inquiries) {
+record OpenRequests(ContentRequests contents, CountRequests counts, Inquiries queries) {
     static OpenRequests none() {
         return new OpenRequests(new ContentRequests(), new CountRequests(), new Inquiries());
     }
 
     /** Returns the observers that complete these requests. */
     List<Observer> observers() {
-        return List.of(contents, counts, inquiries);
+        return List.of(contents, counts, queries);
     }
 }

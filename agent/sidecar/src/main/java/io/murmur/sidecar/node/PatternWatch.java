@@ -46,7 +46,7 @@ public final class PatternWatch implements Observer {
     public record Current(Pattern pattern, Instant since) {}
 
     /** Sets the source of the live member count. */
-    void begin(IntSupplier members) {
+    void start(IntSupplier members) {
         live = members;
     }
 

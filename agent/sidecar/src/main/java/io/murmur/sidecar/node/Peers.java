@@ -19,14 +19,14 @@ final class Peers {
     /** The same threshold for a seed that has used version 2, which a release 0.1 agent may since have replaced. */
     static final int UNANSWERED_LONG_MAX = 64;
     /** Consecutive version 1 datagrams after which a peer is assumed to support only version 1. */
-    static final int ONES_MIN = 16;
+    static final int DOWNGRADE_STREAK = 16;
     /** Consecutive version 1 datagrams after which a peer that has used version 2 is sent both versions. */
-    static final int ONES_DOUBTED_MIN = 4;
+    static final int FALLBACK_STREAK = 4;
     /**
      * One in this many datagrams to a version 1 peer is also sent in version 2, in case both sides fell back by
      * mistake.
      */
-    static final int TRIAL = 32;
+    static final int UPGRADE_PROBE_INTERVAL = 32;
 
     /** The maximum number of consecutive undecryptable copies from a known peer: one per key and version. */
     static final int COPIES_MAX = 6;
@@ -36,7 +36,7 @@ final class Peers {
     private Map<Address, Peer> seeds = Map.of();
 
     /** The envelope versions in which a datagram is sent. */
-    enum Speech {
+    enum Versions {
         ONE,
         /** Both, version 1 first. The second copy shows a peer that supports both that version 2 suffices. */
         BOTH,
@@ -62,7 +62,7 @@ final class Peers {
         }
 
         /** Records the id of the swarm key that the peer last used. */
-        void heardUnder(int id) {
+        void recordKey(int id) {
             keyId = id;
             rejected = 0;
         }
@@ -71,7 +71,7 @@ final class Peers {
          * Counts an undecryptable datagram. Returns whether it may be one of the copies that a peer sends under each of
          * its keys.
          */
-        boolean sendsCopies() {
+        boolean mayBeCopy() {
             return ++rejected <= COPIES_MAX;
         }
 
@@ -79,7 +79,7 @@ final class Peers {
          * Returns whether the peer is known to encrypt with this key. If not, it may have only an older key during a
          * rotation.
          */
-        boolean sealsUnder(int id) {
+        boolean usesKey(int id) {
             return keyId == id;
         }
     }
@@ -106,9 +106,9 @@ final class Peers {
      * Returns whether an undecryptable datagram indicates a non-member. During key rotation, members send copies under
      * keys that this agent may lack.
      */
-    boolean isStranger(Address from) {
+    boolean isNonMember(Address from) {
         Peer known = peers.getIfPresent(from);
-        return known == null || known.keyId < 0 || !known.sendsCopies();
+        return known == null || known.keyId < 0 || !known.mayBeCopy();
     }
 
     /** Sets the seed addresses, whose state survives cache eviction. */
@@ -119,7 +119,7 @@ final class Peers {
     }
 
     /** Records an authenticated datagram and its envelope version. */
-    void heard(Address from, int version) {
+    void onReceived(Address from, int version) {
         if (versionTwoOnly) {
             return;
         }
@@ -138,17 +138,18 @@ final class Peers {
      *
      * @param versionOneInUse whether any agent in the swarm uses version 1
      */
-    Speech speech(Address to, Peer peer, boolean versionOneInUse) {
+    Versions versions(Address to, Peer peer, boolean versionOneInUse) {
         if (versionTwoOnly) {
-            return Speech.TWO;
+            return Versions.TWO;
         }
         int unanswered = peer.unanswered++;
-        if (peer.versionOneStreak >= ONES_MIN) {
-            return ++peer.sent % TRIAL == 0 ? Speech.BOTH : Speech.ONE;
+        if (peer.versionOneStreak >= DOWNGRADE_STREAK) {
+            return ++peer.sent % UPGRADE_PROBE_INTERVAL == 0 ? Versions.BOTH : Versions.ONE;
         }
-        boolean mayBeOld = peer.versionOneStreak >= (peer.usedVersionTwo ? ONES_DOUBTED_MIN : 1);
-        boolean silent = unanswered >= (peer.usedVersionTwo ? UNANSWERED_LONG_MAX : UNANSWERED_MAX) && seeds.containsKey(to);
+        boolean mayBeOld = peer.versionOneStreak >= (peer.usedVersionTwo ? FALLBACK_STREAK : 1);
+        boolean silent =
+                unanswered >= (peer.usedVersionTwo ? UNANSWERED_LONG_MAX : UNANSWERED_MAX) && seeds.containsKey(to);
         boolean unknown = versionOneInUse && !peer.usedVersionTwo;
-        return mayBeOld || silent || unknown ? Speech.BOTH : Speech.TWO;
+        return mayBeOld || silent || unknown ? Versions.BOTH : Versions.TWO;
     }
 }

@@ -23,21 +23,21 @@ final class Timekeeper {
 
     private final WallClock clock;
     private final Runnable onResume;
-    private WallClock.Reckoning reported;
+    private WallClock.Offsets reported;
     private @Nullable Future<?> checks;
 
     /** Calls {@code onResume} after a suspend, because timers that were paused may be overdue. */
     Timekeeper(WallClock clock, Runnable onResume) {
         this.clock = clock;
         this.onResume = onResume;
-        this.reported = clock.reckoning();
+        this.reported = clock.offsets();
     }
 
     /** Starts comparing the clocks every second, even without input. */
-    void begin(EventLoop loop, Runnable afterCheck) {
+    void start(EventLoop loop, Runnable afterCheck) {
         checks = loop.scheduleWithFixedDelay(
                 () -> {
-                    clock.look();
+                    clock.resync();
                     afterCheck.run();
                 },
                 CHECK_NANOS,
@@ -45,7 +45,7 @@ final class Timekeeper {
                 TimeUnit.NANOSECONDS);
     }
 
-    void end() {
+    void stop() {
         if (checks != null) {
             checks.cancel(false);
         }
@@ -54,7 +54,7 @@ final class Timekeeper {
     /** Returns the time for an input, after reporting any clock change to the agent. */
     long now(Agent agent) {
         long now = clock.getAsLong();
-        WallClock.Reckoning current = clock.reckoning();
+        WallClock.Offsets current = clock.offsets();
         if (!current.equals(reported)) {
             long slept = current.sleptNanos() - reported.sleptNanos();
             long stepped = current.wallAheadNanos() - reported.wallAheadNanos();

@@ -54,7 +54,7 @@ public record View(
     }
 
     /** Returns the part that is persisted for the next run. */
-    SavedState holdings() {
+    SavedState savedState() {
         return new SavedState(state, home, roster, dead, lastVersion);
     }
 
@@ -89,7 +89,7 @@ public record View(
      * redundant snapshot.
      */
     @SuppressWarnings("ReferenceEquality")
-    boolean shows(Agent agent, @Nullable TreeView currentTree) {
+    boolean isCurrent(Agent agent, @Nullable TreeView currentTree) {
         return tree == currentTree
                 && state == agent.state()
                 && home == agent.home()

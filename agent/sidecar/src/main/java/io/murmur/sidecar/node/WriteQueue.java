@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Queues writes in order until the agent is ready for them. A writer is acknowledged only when its write is applied,
  * which gives backpressure without retries. The agent rejects a write that times out in the queue. Outcomes are
- * retained until {@link #takeMade}, so that writers can read their own writes. Confined to the event loop.
+ * retained until {@link #removeFinished}, so that writers can read their own writes. Confined to the event loop.
  */
 final class WriteQueue {
     /** Beyond this, writes bypass the queue, and an agent that is not ready rejects them. */
@@ -20,7 +20,7 @@ final class WriteQueue {
 
     private long waitNanosMax;
     private final Queue<Write<?>> queue = new ArrayDeque<>();
-    private List<Made<?>> finished = new ArrayList<>();
+    private List<Finished<?>> finished = new ArrayList<>();
 
     WriteQueue(long waitNanosMax) {
         this.waitNanosMax = waitNanosMax;
@@ -32,11 +32,11 @@ final class WriteQueue {
     }
 
     private record Write<T>(Command<T> command, CompletableFuture<T> outcome, long sinceNanos) {
-        Made<T> apply(Agent agent, long nowNanos) {
+        Finished<T> apply(Agent agent, long nowNanos) {
             try {
-                return new Made<>(outcome, command.on(agent, nowNanos), null);
+                return new Finished<>(outcome, command.on(agent, nowNanos), null);
             } catch (RuntimeException e) {
-                return new Made<>(outcome, null, e);
+                return new Finished<>(outcome, null, e);
             }
         }
     }
@@ -46,11 +46,11 @@ final class WriteQueue {
      *
      * @param outcome null if the write threw an exception
      */
-    record Made<T>(
+    record Finished<T>(
             CompletableFuture<T> writer,
             @Nullable T outcome,
             @Nullable RuntimeException failure) {
-        void tell() {
+        void complete() {
             if (failure == null) {
                 writer.complete(outcome);
             } else {
@@ -63,11 +63,11 @@ final class WriteQueue {
      * Removes and returns the finished writes. Notify their writers only after the view that contains them is
      * published.
      */
-    List<Made<?>> takeMade() {
+    List<Finished<?>> removeFinished() {
         if (finished.isEmpty()) {
             return List.of();
         }
-        List<Made<?>> taken = finished;
+        List<Finished<?>> taken = finished;
         finished = new ArrayList<>();
         return taken;
     }
@@ -85,7 +85,7 @@ final class WriteQueue {
 
     /** Applies queued writes while the agent is ready, and passes on those that have timed out. */
     void drain(Agent agent, long nowNanos) {
-        while (!queue.isEmpty() && (agent.ready() || waitEndsNanos() <= nowNanos)) {
+        while (!queue.isEmpty() && (agent.ready() || deadlineNanos() <= nowNanos)) {
             finished.add(queue.remove().apply(agent, nowNanos));
         }
     }
@@ -95,7 +95,7 @@ final class WriteQueue {
     }
 
     /** Returns when the oldest queued write times out. */
-    long waitEndsNanos() {
+    long deadlineNanos() {
         return queue.element().sinceNanos + waitNanosMax;
     }
 

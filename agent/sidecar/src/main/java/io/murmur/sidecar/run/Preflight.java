@@ -38,7 +38,7 @@ public final class Preflight {
                     !loopback && !config.api().exposed(),
                     "api.bind: " + config.api().bind()
                             + " is not a loopback address: set api.exposed: true to serve other hosts,"
-+ " and api.tokens to authenticate them");
+                            + " and api.tokens to authenticate them");
         }
         checkApiFiles(config.api());
         if (config.ledger().enabled()) {
@@ -70,7 +70,9 @@ public final class Preflight {
         if (!config.telemetry().configuration().isEmpty()) {
             checkTelemetry(Path.of(config.telemetry().configuration()));
         }
-        config.events().handlers().forEach(handler -> checkExecutable(handler.run().getFirst()));
+        config.events()
+                .handlers()
+                .forEach(handler -> checkExecutable(handler.run().getFirst()));
         if (!config.store().dataDir().isEmpty()) {
             checkDataDirectory(Path.of(config.store().dataDir()).toAbsolutePath());
         }

@@ -30,7 +30,7 @@ public final class Envelope {
     public static final int STAMP_BYTES = VersionTwo.STAMP_BYTES;
 
     /** The {@link #sentMillis} of a datagram without a timestamp. */
-    public static final long NOT_SAID = -1;
+    public static final long NO_TIMESTAMP = -1;
 
     private static final int SWARM_AT = 1;
     private static final int KEY_AT = 3;
@@ -50,7 +50,7 @@ public final class Envelope {
     private final byte[] plain;
     private final LongSupplier wallMillis;
     private int version;
-    private int keyNumber;
+    private int keyId;
     private int length;
     private long sentMillis;
     private long versionOneSeenMillis = Long.MIN_VALUE;
@@ -131,7 +131,7 @@ public final class Envelope {
         }
         Opening result = decrypt(wireVersion, key, bytes, offset, sealedLength);
         if (result == Opening.OPENED) {
-            keyNumber = key.id();
+            keyId = key.id();
             version = wireVersion;
             length = sealedLength - overhead;
             readStamp(wallMillis.getAsLong());
@@ -160,8 +160,8 @@ public final class Envelope {
     }
 
     /** Returns the key id of the last opened datagram. */
-    public int keyNumber() {
-        return keyNumber;
+    public int keyId() {
+        return keyId;
     }
 
     public int keyCount() {
@@ -169,7 +169,7 @@ public final class Envelope {
     }
 
     /** Returns the id of the primary key, which encrypts. */
-    public int firstKeyNumber() {
+    public int primaryKeyId() {
         return keys.getFirst().id();
     }
 
@@ -179,20 +179,20 @@ public final class Envelope {
     }
 
     /**
-     * Returns when the last opened datagram was sent, by its sender's wall clock, or {@link #NOT_SAID} for version 1.
+     * Returns when the last opened datagram was sent, by its sender's wall clock, or {@link #NO_TIMESTAMP} for version 1.
      */
     public long sentMillis() {
         return sentMillis;
     }
 
     /** Returns whether any agent in the swarm has used version 1 within the last hour. */
-    public boolean oneIsSpoken() {
+    public boolean isVersionOneInUse() {
         return versionOneAgeSeconds(wallMillis.getAsLong()) != NEVER_SECONDS;
     }
 
     private void readStamp(long nowMillis) {
         if (version == 1) {
-            sentMillis = NOT_SAID;
+            sentMillis = NO_TIMESTAMP;
             versionOneSeenMillis = nowMillis;
             return;
         }

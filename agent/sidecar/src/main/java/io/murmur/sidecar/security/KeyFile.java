@@ -50,7 +50,8 @@ public record KeyFile(Path path) {
     }
 
     private static void replace(Path file, byte[] text) throws IOException {
-        Path temporary = Files.createTempFile(file.getParent(), file.getFileName().toString(), ".new", ownerOnly(file));
+        Path temporary =
+                Files.createTempFile(file.getParent(), file.getFileName().toString(), ".new", ownerOnly(file));
         try {
             copyPermissions(file, temporary);
             save(temporary, text);

@@ -86,8 +86,7 @@ public final class Keyring {
     /** Returns a keyring with only the keys that have these ids, in this order. At least one must match. */
     public Keyring only(List<Integer> ids) {
         List<Key> chosen = new ArrayList<>();
-        ids.forEach(id ->
-                keys.stream().filter(key -> key.id == id).findFirst().ifPresent(chosen::add));
+        ids.forEach(id -> keys.stream().filter(key -> key.id == id).findFirst().ifPresent(chosen::add));
         if (chosen.isEmpty()) {
             throw new IllegalArgumentException("a keyring needs at least one key");
         }

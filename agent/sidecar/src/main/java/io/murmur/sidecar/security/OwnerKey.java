@@ -73,7 +73,9 @@ public final class OwnerKey implements Signer, OwnSignature {
     /** Returns the signer that an entry's seal names, or null if it has no Ed25519 seal. Does not verify the seal. */
     public static @Nullable Writer sealerOf(Entry entry, Hasher hasher) {
         int length = entry.sealLength();
-        return length == SEAL_BYTES || SharedSeal.isOne(length) ? Writer.of(identityOf(entry.seal(), 0, hasher)) : null;
+        return length == SEAL_BYTES || SharedSeal.isSharedLength(length)
+                ? Writer.of(identityOf(entry.seal(), 0, hasher))
+                : null;
     }
 
     public long id() {

@@ -12,15 +12,17 @@ import org.jspecify.annotations.Nullable;
  * Verifies Ed25519 signatures. Decoded keys are cached, because a few keys sign nearly everything and decoding one
  * costs a tenth of a verification.
  *
- * <p>A busy agent tries {@link NativeChecks} first. All agents must reach the same verdict, or their states would
+ * <p>A busy agent tries {@link NativeVerifier} first. All agents must reach the same verdict, or their states would
  * diverge permanently. Bouncy Castle therefore rechecks whatever the native code rejects: it accepts a few more of the
  * edge-case signatures that only a Byzantine agent creates.
  */
 final class PublicKeys {
     private static final int CACHED_MAX = 4_096;
 
-    private final Cache<Bytes, DecodedKey> cache =
-            Caffeine.newBuilder().maximumSize(CACHED_MAX).executor(Runnable::run).build();
+    private final Cache<Bytes, DecodedKey> cache = Caffeine.newBuilder()
+            .maximumSize(CACHED_MAX)
+            .executor(Runnable::run)
+            .build();
 
     /**
      * A key as decoded by each library.
@@ -35,8 +37,8 @@ final class PublicKeys {
      *
      * @param offset the signature's offset in {@code signature}
      */
-    boolean isBy(Bytes key, byte[] signature, int offset, byte[] message) {
-        NativeChecks nativeVerifier = NativeChecks.ifWorthwhile();
+    boolean verify(Bytes key, byte[] signature, int offset, byte[] message) {
+        NativeVerifier nativeVerifier = NativeVerifier.ifWorthwhile();
         DecodedKey signer = decode(key, nativeVerifier);
         if (signer == null) {
             return false;
@@ -44,11 +46,11 @@ final class PublicKeys {
         PublicKey forNative = signer.forNative();
         return (nativeVerifier != null
                         && forNative != null
-                        && nativeVerifier.isBy(forNative, signature, offset, Ed25519.SIGNATURE_SIZE, message))
+                        && nativeVerifier.verify(forNative, signature, offset, Ed25519.SIGNATURE_SIZE, message))
                 || Ed25519.verify(signature, offset, signer.point(), message, 0, message.length);
     }
 
-    private @Nullable DecodedKey decode(Bytes key, @Nullable NativeChecks nativeVerifier) {
+    private @Nullable DecodedKey decode(Bytes key, @Nullable NativeVerifier nativeVerifier) {
         DecodedKey cached = cache.getIfPresent(key);
         if (cached != null && (nativeVerifier == null || cached.nativeTried())) {
             return cached;
@@ -57,7 +59,8 @@ final class PublicKeys {
         if (point == null) {
             return null;
         }
-        DecodedKey decoded = new DecodedKey(point, nativeVerifier == null ? null : nativeVerifier.key(key.toArray()), nativeVerifier != null);
+        DecodedKey decoded = new DecodedKey(
+                point, nativeVerifier == null ? null : nativeVerifier.key(key.toArray()), nativeVerifier != null);
         cache.put(key, decoded);
         return decoded;
     }

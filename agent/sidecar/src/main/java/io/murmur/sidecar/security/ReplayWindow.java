@@ -19,7 +19,7 @@ final class ReplayWindow {
     }
 
     /** Marks a counter as seen, after {@link #admits} has returned true. */
-    void note(long counter) {
+    void markSeen(long counter) {
         if (counter > highest) {
             long first = Math.max(highest + 1, counter - WIDTH + 1);
             for (long passed = first; passed <= counter; passed++) {

@@ -37,7 +37,7 @@ public final class SealVerifier implements Verifier {
     @Override
     public boolean genuine(Entry entry) {
         int length = entry.sealLength();
-        boolean shared = SharedSeal.isOne(length);
+        boolean shared = SharedSeal.isSharedLength(length);
         if (length != OwnerKey.SEAL_BYTES && !shared) {
             return false;
         }
@@ -68,7 +68,7 @@ public final class SealVerifier implements Verifier {
             return true;
         }
         hash.write(message, 0);
-        if (!keys.isBy(Bytes.copyOf(seal, 0, OwnerKey.PUBLIC_BYTES), seal, OwnerKey.PUBLIC_BYTES, message)) {
+        if (!keys.verify(Bytes.copyOf(seal, 0, OwnerKey.PUBLIC_BYTES), seal, OwnerKey.PUBLIC_BYTES, message)) {
             return false;
         }
         verified.put(hash, seal);

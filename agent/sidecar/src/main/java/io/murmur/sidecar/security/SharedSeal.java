@@ -57,7 +57,7 @@ final class SharedSeal {
     }
 
     /** Returns whether a seal of this length is a shared seal. */
-    static boolean isOne(int length) {
+    static boolean isSharedLength(int length) {
         int siblings = (length - SIBLINGS_AT) / Hash.BYTES;
         return siblings >= 1 && siblings <= 4 && length == SIBLINGS_AT + siblings * Hash.BYTES;
     }

@@ -72,7 +72,7 @@ final class VersionOne {
             window = new ReplayWindow();
             windows.put(sender, window);
         }
-        window.note(count);
+        window.markSeen(count);
         return Opening.OPENED;
     }
 

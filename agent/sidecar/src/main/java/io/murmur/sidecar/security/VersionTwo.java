@@ -104,7 +104,7 @@ final class VersionTwo {
         if (!known) {
             sessions.put(sender, session);
         }
-        session.window.note(count);
+        session.window.markSeen(count);
         return Opening.OPENED;
     }
 

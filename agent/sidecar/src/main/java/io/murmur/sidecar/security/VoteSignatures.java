@@ -35,7 +35,7 @@ public final class VoteSignatures implements SignatureCheck {
         }
         byte[] message = new byte[Hash.BYTES];
         subject.write(message, 0);
-        boolean valid = keys.isBy(publicKey, signature.toArray(), 0, message);
+        boolean valid = keys.verify(publicKey, signature.toArray(), 0, message);
         if (valid) {
             verified.put(signed, true);
         }

@@ -65,8 +65,8 @@ public final class WrappedKey {
         try {
             byte[] sealed = Arrays.copyOfRange(wrapped, SEALED_AT, BYTES);
             return Base64.getEncoder()
-                    .encodeToString(
-                            cipher(Cipher.DECRYPT_MODE, ring, wrappingKey, wrapped).doFinal(sealed));
+                    .encodeToString(cipher(Cipher.DECRYPT_MODE, ring, wrappingKey, wrapped)
+                            .doFinal(sealed));
         } catch (AEADBadTagException e) {
             return null;
         } catch (GeneralSecurityException e) {

@@ -42,7 +42,7 @@ public final class ContentStore {
     }
 
     /** Stores a value. Returns false if it does not fit. */
-    public synchronized boolean keep(Hash content, Bytes value) {
+    public synchronized boolean put(Hash content, Bytes value) {
         candidates.remove(content);
         if (!values.containsKey(content) && !hasRoom(value.length())) {
             return false;

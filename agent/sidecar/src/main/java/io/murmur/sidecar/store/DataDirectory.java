@@ -24,14 +24,15 @@ record DataDirectory(Path path, String scheme) {
     private static final String FILE = "agent.mv";
     private static final String VERSION_FILE = "agent.version";
     private static final int HEADER_BYTES = 4_096;
-    private static final Pattern CLEAN_HEADER = Pattern.compile("\\A[^\n]*\\bclean:1,[^\n]*\\bversion:([0-9a-f]{1,15})\\b");
+    private static final Pattern CLEAN_HEADER =
+            Pattern.compile("\\A[^\n]*\\bclean:1,[^\n]*\\bversion:([0-9a-f]{1,15})\\b");
 
     Path file() {
         return path.resolve(FILE);
     }
 
     /** Returns the temporary name of a new file, so that a crash never leaves a partial file under the final name. */
-    Path draft() {
+    Path temporaryFile() {
         return path.resolve(FILE + ".new");
     }
 
@@ -64,7 +65,7 @@ record DataDirectory(Path path, String scheme) {
     /** Atomically renames the temporary file to its final name. */
     void publish() throws IOException {
         Files.deleteIfExists(versionFile());
-        Files.move(draft(), file(), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporaryFile(), file(), StandardCopyOption.ATOMIC_MOVE);
         sync();
     }
 
@@ -82,7 +83,8 @@ record DataDirectory(Path path, String scheme) {
      */
     void recordVersion(long version) {
         ByteBuffer text = StandardCharsets.US_ASCII.encode("%019d\n".formatted(version));
-        try (FileChannel channel = FileChannel.open(versionFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel channel =
+                FileChannel.open(versionFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             channel.write(text, 0);
         } catch (IOException unimportant) {
             return;
@@ -90,7 +92,7 @@ record DataDirectory(Path path, String scheme) {
     }
 
     /** Returns the minimum version that the file must have, or 0 if unknown. */
-    long noted() {
+    long versionMin() {
         try {
             return Long.parseLong(
                     Files.readString(versionFile(), StandardCharsets.US_ASCII).strip());
@@ -102,7 +104,8 @@ record DataDirectory(Path path, String scheme) {
     /** Reads the version from the header of a cleanly closed file. */
     private long headerVersion() {
         try (InputStream file = Files.newInputStream(file())) {
-            Matcher header = CLEAN_HEADER.matcher(new String(file.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1));
+            Matcher header =
+                    CLEAN_HEADER.matcher(new String(file.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1));
             return header.find() ? Long.parseLong(header.group(1), 16) : 0;
         } catch (IOException | NumberFormatException unreadable) {
             return 0;

@@ -5,7 +5,9 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
-import io.murmur.protocol.wire.Bytes;import io.murmur.protocol.wire.RecordWriter;import java.nio.ByteBuffer;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.RecordWriter;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +26,14 @@ final class DepartureCodec {
     private static byte[] bytes(Departure departure) {
         Member member = departure.member();
         byte[] name = member.name().getBytes(StandardCharsets.UTF_8);
-        return new RecordWriter().u64(departure.sinceMillis()).u64(member.incarnation()).bytes(Bytes.of(AddressCodec.bytes(member.address()))).u8(name.length).bytes(Bytes.of(name)).bytes(Bytes.of(member.zone().label().getBytes(StandardCharsets.UTF_8))).toArray();
+        return new RecordWriter()
+                .u64(departure.sinceMillis())
+                .u64(member.incarnation())
+                .bytes(Bytes.of(AddressCodec.bytes(member.address())))
+                .u8(name.length)
+                .bytes(Bytes.of(name))
+                .bytes(Bytes.of(member.zone().label().getBytes(StandardCharsets.UTF_8)))
+                .toArray();
     }
 
     static Departure read(long id, byte[] bytes) {

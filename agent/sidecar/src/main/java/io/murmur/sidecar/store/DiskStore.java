@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * A store in a single file. All data is also in memory, and a {@link Saver} writes the differences to the file, so a
  * disk failure loses nothing while the process lives.
  */
-public final class DiskStore implements Store, Saver.Memory {
+public final class DiskStore implements Store, Saver.Source {
     private static final String FORMAT = "murmur-store-2";
     private static final String SECRET = "secret";
     private static final String INCARNATION = "incarnation";
@@ -43,8 +43,8 @@ public final class DiskStore implements Store, Saver.Memory {
     private static final long INCARNATION_TIMEOUT_MILLIS = 2_000;
 
     private final ContentStore contents;
-    private final ElectionStore keeper;
-    private final DecisionMemory decisions;
+    private final ElectionStore electionStore;
+    private final StoredDecisions decisions;
     private final OwnerKey owner;
     private final RestoredState restored;
     private final Saver saver;
@@ -66,8 +66,8 @@ public final class DiskStore implements Store, Saver.Memory {
         contents = new ContentStore(contentBytesMax);
         file.contents(contents, hasher);
         restored = restore(file, hasher);
-        keeper = new StoredElections(elections, facts, this::awaitDurable, this);
-        decisions = new DecisionMemory(file.decisions, () -> await(VOTE_TIMEOUT_MILLIS));
+        electionStore = new StoredElections(elections, facts, this::awaitDurable, this);
+        decisions = new StoredDecisions(file.decisions, () -> await(VOTE_TIMEOUT_MILLIS));
         saver = new Saver(dataDir, file, this, troubles, eraseAfter);
     }
 
@@ -84,7 +84,8 @@ public final class DiskStore implements Store, Saver.Memory {
 
     static DiskStore open(DataDirectory dataDir, long contentBytesMax, Duration eraseAfter, Troubles troubles)
             throws StoreException {
-        DiskStore store = withFile(dataDir, file -> new DiskStore(dataDir, file, contentBytesMax, eraseAfter, troubles));
+        DiskStore store =
+                withFile(dataDir, file -> new DiskStore(dataDir, file, contentBytesMax, eraseAfter, troubles));
         store.saver.start();
         return store;
     }
@@ -120,7 +121,7 @@ public final class DiskStore implements Store, Saver.Memory {
             file = openFile(dataDir);
             return operation.apply(file);
         } catch (IOException e) {
-            throw StoreException.inaccessible(dataDir.path(), "cannot be used: " + StoreException.why(e), e);
+            throw StoreException.inaccessible(dataDir.path(), "cannot be used: " + StoreException.describe(e), e);
         } catch (CorruptException | ClassCastException e) {
             abandon(file);
             throw StoreException.corrupt(dataDir.path(), String.valueOf(e.getMessage()), e);
@@ -150,19 +151,20 @@ public final class DiskStore implements Store, Saver.Memory {
                     dataDir.path(), "agent.mv is not writable: give the agent's user write permission", null);
         }
         DataDirectory.restrict(path);
-        long versionMin = dataDir.noted();
+        long versionMin = dataDir.versionMin();
         StoreFile file = new StoreFile(dataDir.name(path));
         if (file.version() < versionMin) {
             file.abandon();
-            String copy =
-                    Files.exists(dataDir.versionFile()) ? ", or it is an older copy (to use that, delete agent.version)" : "";
+            String copy = Files.exists(dataDir.versionFile())
+                    ? ", or it is an older copy (to use that, delete agent.version)"
+                    : "";
             throw new CorruptException("it is truncated" + copy);
         }
         return file;
     }
 
     /** The initial contents of a new agent's file. */
-    private static final class InitialData implements Saver.Memory {
+    private static final class InitialData implements Saver.Source {
         @Override
         public void write(StoreFile file) {
             OwnerKey fresh = OwnerKey.generate(new SecureRandom(), new Hasher());
@@ -171,7 +173,7 @@ public final class DiskStore implements Store, Saver.Memory {
         }
 
         @Override
-        public boolean isWhole() {
+        public boolean isComplete() {
             return true;
         }
 
@@ -228,8 +230,8 @@ public final class DiskStore implements Store, Saver.Memory {
     }
 
     @Override
-    public ElectionStore keeper() {
-        return keeper;
+    public ElectionStore elections() {
+        return electionStore;
     }
 
     @Override
@@ -245,7 +247,7 @@ public final class DiskStore implements Store, Saver.Memory {
     // --- saving ----------------------------------------------------------------------------------------------------
 
     @Override
-    public void incarnation(long incarnation) {
+    public void saveIncarnation(long incarnation) {
         synchronized (this) {
             facts.merge(
                     INCARNATION,
@@ -256,7 +258,7 @@ public final class DiskStore implements Store, Saver.Memory {
     }
 
     @Override
-    public synchronized void follow(Supplier<SavedState> source) {
+    public synchronized void track(Supplier<SavedState> source) {
         agent = source;
     }
 
@@ -284,7 +286,7 @@ public final class DiskStore implements Store, Saver.Memory {
     }
 
     private void await(long millis) {
-        boolean healthy = !saver.fails();
+        boolean healthy = !saver.isFailing();
         CompletableFuture<Void> saved = saver.saved();
         try {
             saved.get(healthy ? millis : 0, TimeUnit.MILLISECONDS);
@@ -323,7 +325,7 @@ public final class DiskStore implements Store, Saver.Memory {
     }
 
     @Override
-    public synchronized boolean isWhole() {
+    public synchronized boolean isComplete() {
         return agent != null;
     }
 
@@ -337,11 +339,11 @@ public final class DiskStore implements Store, Saver.Memory {
 
     @Override
     public void close() {
-        saver.end(true);
+        saver.stop(true);
     }
 
     @Override
     public void abandon() {
-        saver.end(false);
+        saver.stop(false);
     }
 }

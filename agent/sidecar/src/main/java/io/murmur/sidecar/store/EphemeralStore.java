@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 public final class EphemeralStore implements Store {
     private final ContentStore contents;
     private final OwnerKey owner = OwnerKey.generate(new SecureRandom(), new Hasher());
-    private final ElectionStore keeper = new StoredElections(new HashMap<>(), new HashMap<>(), () -> true, this);
-    private final DecisionMemory decisions = DecisionMemory.forOneLife();
+    private final ElectionStore elections = new StoredElections(new HashMap<>(), new HashMap<>(), () -> true, this);
+    private final StoredDecisions decisions = StoredDecisions.ephemeral();
 
     /**
      * Creates an empty store with a new key pair.
@@ -36,8 +36,8 @@ public final class EphemeralStore implements Store {
     }
 
     @Override
-    public ElectionStore keeper() {
-        return keeper;
+    public ElectionStore elections() {
+        return elections;
     }
 
     @Override
@@ -51,10 +51,10 @@ public final class EphemeralStore implements Store {
     }
 
     @Override
-    public void incarnation(long incarnation) {}
+    public void saveIncarnation(long incarnation) {}
 
     @Override
-    public void follow(Supplier<SavedState> agent) {}
+    public void track(Supplier<SavedState> agent) {}
 
     @Override
     public void save() {}

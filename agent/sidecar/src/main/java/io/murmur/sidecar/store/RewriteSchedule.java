@@ -20,7 +20,7 @@ final class RewriteSchedule {
      * Returns whether to attempt a rewrite now, and if so delays the next attempt. A creation time in the future also
      * counts as age, because the clock may have been wrong.
      */
-    boolean begin(long createdMillis) {
+    boolean tryStart(long createdMillis) {
         boolean due = Math.abs(System.currentTimeMillis() - createdMillis) >= period.toMillis()
                 && System.nanoTime() - nextAttemptNanos >= 0;
         if (due) {

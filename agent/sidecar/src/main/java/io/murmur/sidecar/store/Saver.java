@@ -39,12 +39,12 @@ final class Saver {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     /** The in-memory data to persist. */
-    interface Memory {
+    interface Source {
         /** Writes whatever differs from the file's contents. */
         void write(StoreFile file);
 
         /** Returns whether this data suffices to recreate the entire file. */
-        boolean isWhole();
+        boolean isComplete();
 
         /** Called when everything written so far is durable. */
         void synced();
@@ -60,7 +60,7 @@ final class Saver {
 
     private final DataDirectory dataDir;
     private final Troubles troubles;
-    private final Memory source;
+    private final Source source;
     private final RewriteSchedule rewrites;
     private final Thread thread;
 
@@ -78,7 +78,7 @@ final class Saver {
     private boolean busy;
     private long busySinceNanos;
 
-    Saver(DataDirectory dataDir, StoreFile file, Memory source, Troubles troubles, Duration eraseAfter) {
+    Saver(DataDirectory dataDir, StoreFile file, Source source, Troubles troubles, Duration eraseAfter) {
         this.rewrites = new RewriteSchedule(eraseAfter);
         this.dataDir = dataDir;
         this.file = file;
@@ -121,12 +121,12 @@ final class Saver {
     }
 
     /** Returns whether the last round failed, in which case waiting for the next is pointless. */
-    synchronized boolean fails() {
+    synchronized boolean isFailing() {
         return failures > 0;
     }
 
     /** Stops the thread, and waits up to {@link #CLOSE_TIMEOUT} for it to close the file. */
-    void end(boolean saveFirst) {
+    void stop(boolean saveFirst) {
         synchronized (this) {
             if (phase == Phase.RUNNING) {
                 phase = saveFirst ? Phase.CLOSING : Phase.ABANDONING;
@@ -203,10 +203,10 @@ final class Saver {
             if (due) {
                 syncedNanos = System.nanoTime();
                 long version = open.version();
-                open.tidy();
+                open.compact();
                 synced = open.version() == version;
             }
-            if (round.phase == Phase.RUNNING && source.isWhole() && rewrites.begin(open.createdMillis())) {
+            if (round.phase == Phase.RUNNING && source.isComplete() && rewrites.tryStart(open.createdMillis())) {
                 rewrite(open);
             }
         } catch (IOException | RuntimeException e) {
@@ -221,8 +221,8 @@ final class Saver {
         try {
             file = create(dataDir, source);
         } catch (IOException | RuntimeException e) {
-            Files.deleteIfExists(dataDir.draft());
-            throw new IOException("cannot rewrite agent.mv to erase deleted values: " + StoreException.why(e));
+            Files.deleteIfExists(dataDir.temporaryFile());
+            throw new IOException("cannot rewrite agent.mv to erase deleted values: " + StoreException.describe(e));
         }
         old.abandon();
         synced = false;
@@ -236,7 +236,7 @@ final class Saver {
                 return new StoreFile(dataDir.name(dataDir.file()));
             } catch (MVStoreException e) {
                 boolean damaged = StoreException.of(dataDir.path(), e).reason() == StoreException.Reason.CORRUPT;
-                if (!damaged || !source.isWhole()) {
+                if (!damaged || !source.isComplete()) {
                     throw e;
                 }
                 Files.move(dataDir.file(), dataDir.damaged(), StandardCopyOption.REPLACE_EXISTING);
@@ -246,9 +246,9 @@ final class Saver {
     }
 
     /** Creates a file atomically, so that it is complete as soon as it has its final name. */
-    static StoreFile create(DataDirectory dataDir, Memory source) throws IOException {
-        DataDirectory.touch(dataDir.draft());
-        StoreFile draft = new StoreFile(dataDir.name(dataDir.draft()));
+    static StoreFile create(DataDirectory dataDir, Source source) throws IOException {
+        DataDirectory.touch(dataDir.temporaryFile());
+        StoreFile draft = new StoreFile(dataDir.name(dataDir.temporaryFile()));
         try {
             source.write(draft);
             draft.created(System.currentTimeMillis());
@@ -275,10 +275,10 @@ final class Saver {
             file.abandon();
             file = null;
         }
-        String cause = StoreException.why(e);
+        String cause = StoreException.describe(e);
         synchronized (this) {
-            retryAtNanos =
-                    System.nanoTime() + Math.min(BACKOFF_NANOS_MIN << Math.min(failures, DOUBLINGS_MAX), BACKOFF_NANOS_MAX);
+            retryAtNanos = System.nanoTime()
+                    + Math.min(BACKOFF_NANOS_MIN << Math.min(failures, DOUBLINGS_MAX), BACKOFF_NANOS_MAX);
             failures++;
         }
         if (round.phase == Phase.RUNNING) {

@@ -18,7 +18,7 @@ public interface Store extends AutoCloseable {
     ContentStore contents();
 
     /** Returns the store of the agent's group and election state. */
-    ElectionStore keeper();
+    ElectionStore elections();
 
     /** Returns the store of the agent's voting state. */
     DecisionStore decisions();
@@ -27,14 +27,14 @@ public interface Store extends AutoCloseable {
      * Saves the incarnation unless a higher one is saved. Later runs start with a higher one, provided this save
      * succeeds.
      */
-    void incarnation(long incarnation);
+    void saveIncarnation(long incarnation);
 
     /**
      * Sets the source of the state to save.
      *
      * @param agent supplies the agent's current state; may be called on any thread
      */
-    void follow(Supplier<SavedState> agent);
+    void track(Supplier<SavedState> agent);
 
     /** Requests an asynchronous save, which is free if nothing has changed. */
     void save();

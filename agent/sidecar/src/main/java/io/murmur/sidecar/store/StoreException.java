@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreException extends Exception {
     private static final String ADVICE =
             ". Restore it from a backup, or move agent.mv away: the agent then starts with a"
-+ " new identity and fetches the entries from the other members";
+                    + " new identity and fetches the entries from the other members";
 
     /** The kind of failure. */
     public enum Reason {
@@ -46,13 +46,13 @@ public final class StoreException extends Exception {
             case DataUtils.ERROR_FILE_LOCKED ->
                 new StoreException(Reason.IN_USE, directory, "is in use by another agent", e);
             case DataUtils.ERROR_READING_FAILED, DataUtils.ERROR_WRITING_FAILED ->
-                inaccessible(directory, "cannot be used: " + why(e), e);
+                inaccessible(directory, "cannot be used: " + describe(e), e);
             default -> corrupt(directory, "it cannot be read", e);
         };
     }
 
     /** Returns a short description of the root cause. */
-    public static String why(Throwable e) {
+    public static String describe(Throwable e) {
         Throwable root = e;
         while (root.getCause() != null) {
             root = root.getCause();

@@ -146,7 +146,7 @@ final class StoreFile {
         });
     }
 
-    void write(DecisionMemory memory) {
+    void write(StoredDecisions memory) {
         memory.write(decisions, decisionsWritten);
         decisionsWritten = true;
     }
@@ -273,7 +273,7 @@ final class StoreFile {
     }
 
     /** Does a bounded amount of compaction, so that the file stays close to the size of its data. */
-    void tidy() {
+    void compact() {
         file.compact(FILL_PERCENT, REWRITTEN_BYTES);
     }
 

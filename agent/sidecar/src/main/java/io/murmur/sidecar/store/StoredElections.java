@@ -10,20 +10,22 @@ import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import java.util.ArrayList;
-import java.util.Arrays;import java.util.Comparator;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Stores the agent's current group, and its election state in each group. The {@value #WHOLE_MAX} most recently written
+ * Stores the agent's current group, and its election state in each group. The {@value #FULL_MAX} most recently written
  * groups are stored in full. Older ones, up to a limit, are reduced to a marker, so that the agent abstains where it
  * may have voted before. An unreadable record counts as permanently lost.
  */
 final class StoredElections implements ElectionStore {
-    static final int WHOLE_MAX = 32;
+    static final int FULL_MAX = 32;
     static final int KNOWN_MAX = 1_024;
-    static final String GROUP = "group";private static final HardState LOST = HardState.lost(Configuration.NONE);
+    static final String GROUP = "group";
+    private static final HardState LOST = HardState.lost(Configuration.NONE);
 
     private final Map<Long, byte[]> groups;
     private final Map<String, byte[]> facts;
@@ -90,8 +92,8 @@ final class StoredElections implements ElectionStore {
     public long group() {
         synchronized (lock) {
             RecordReader in = new RecordReader(Bytes.of(facts.getOrDefault(GROUP, new byte[0])));
-long group = in.u64();
-return in.isWhole() ? group : 0;
+            long group = in.u64();
+            return in.isWhole() ? group : 0;
         }
     }
 
@@ -131,8 +133,8 @@ return in.isWhole() ? group : 0;
 
     private static HardState read(byte[] bytes) {
         RecordReader in = new RecordReader(Bytes.of(bytes));
-try {
-in.check(in.u64() > 0 && in.u8() == 0); // a valid sequence number, and the agent does not abstain
+        try {
+            in.check(in.u64() > 0 && in.u8() == 0); // a valid sequence number, and the agent does not abstain
             long term = in.u64();
             long vote = in.u64();
             Stamp stamp = new Stamp(in.u64(), in.u32());
@@ -140,15 +142,15 @@ in.check(in.u64() > 0 && in.u8() == 0); // a valid sequence number, and the agen
             int quorum = in.u32();
             int count = in.u32();
             in.check(count >= 0 && count <= Ids.MAX);
-List<Long> members = in.list(count, RecordReader::u64);
-if (!in.isWhole()) {
-return LOST;
-}
-Ids ids = Ids.of(members.stream().mapToLong(Long::longValue).toArray());
-return new HardState(term, vote, new Configuration(stamp, new Electorate(ids, quorum), first), false);
-} catch (IllegalArgumentException e) {
-return LOST;
-}
+            List<Long> members = in.list(count, RecordReader::u64);
+            if (!in.isWhole()) {
+                return LOST;
+            }
+            Ids ids = Ids.of(members.stream().mapToLong(Long::longValue).toArray());
+            return new HardState(term, vote, new Configuration(stamp, new Electorate(ids, quorum), first), false);
+        } catch (IllegalArgumentException e) {
+            return LOST;
+        }
     }
 
     private static long sequence(byte[] bytes) {
@@ -156,25 +158,26 @@ return LOST;
     }
 
     private long lastSequence() {
-        return groups.values().stream().mapToLong(StoredElections::sequence).max().orElse(0);
+        return groups.values().stream()
+                .mapToLong(StoredElections::sequence)
+                .max()
+                .orElse(0);
     }
 
     /** Reduces older groups to their sequence number, and removes the oldest. */
     private void evictOldest() {
-        if (groups.size() <= WHOLE_MAX) {
+        if (groups.size() <= FULL_MAX) {
             return;
         }
         List<Map.Entry<Long, byte[]>> latest = new ArrayList<>(groups.entrySet());
         latest.sort(Comparator.comparingLong(entry -> -sequence(entry.getValue())));
-        for (int i = WHOLE_MAX; i < latest.size(); i++) {
+        for (int i = FULL_MAX; i < latest.size(); i++) {
             long group = latest.get(i).getKey();
             byte[] bytes = latest.get(i).getValue();
             if (i >= KNOWN_MAX) {
                 groups.remove(group);
             } else if (bytes.length > Long.BYTES) {
-                groups.put(
-                        group,
-                        Arrays.copyOf(bytes, Long.BYTES));
+                groups.put(group, Arrays.copyOf(bytes, Long.BYTES));
             }
         }
     }

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * This machine's network interfaces and routes.
  *
  * @param links the interfaces that are up, except loopback
- * @param ways looks up the source address for a destination
+ * @param routing looks up the source address for a destination
  */
-public record Links(List<Link> links, Ways ways) {
+public record Links(List<Link> links, Routing routing) {
     /** Linux's routing table. Columns: interface, destination, gateway, flags, two counters, metric, mask. */
     private static final Path ROUTES = Path.of("/proc/net/route");
 
@@ -42,8 +42,8 @@ public record Links(List<Link> links, Ways ways) {
     public record Link(String name, int index, List<InetAddress> addresses) {}
 
     /** Looks up the local address from which a datagram to a destination would be sent. */
-    public interface Ways {
-        Optional<InetAddress> from(InetSocketAddress to);
+    public interface Routing {
+        Optional<InetAddress> sourceAddress(InetSocketAddress to);
     }
 
     /** Reads the current interfaces. */

@@ -30,7 +30,7 @@ public final class WallClock implements LongSupplier {
     private final long baseNanos;
 
     private final boolean hasUptime;
-    private volatile Reckoning reckoning;
+    private volatile Offsets offsets;
     /** Uptime minus monotonic time, which grows with every suspend. */
     private long uptimeAheadNanos;
 
@@ -40,7 +40,7 @@ public final class WallClock implements LongSupplier {
      * @param sleptNanos the total time suspended since this clock was created
      * @param wallAheadNanos how far the wall clock is ahead of the agent's time
      */
-    public record Reckoning(long sleptNanos, long wallAheadNanos) {}
+    public record Offsets(long sleptNanos, long wallAheadNanos) {}
 
     /** Creates a clock for this machine. */
     public WallClock() {
@@ -54,27 +54,27 @@ public final class WallClock implements LongSupplier {
         this.hasUptime = now.uptimeNanos != MachineClocks.UNKNOWN;
         // measured from the start of this reading to the end of a later one, or a slow reading would pass for a suspend
         this.uptimeAheadNanos = now.uptimeNanos - now.startNanos;
-        this.reckoning = new Reckoning(0, 0);
+        this.offsets = new Offsets(0, 0);
     }
 
     /** Returns the agent's time. */
     @Override
     public long getAsLong() {
-        Reckoning now = reckoning;
+        Offsets now = offsets;
         long nanos = clocks.awakeNanos() + baseNanos + now.sleptNanos;
         long movedNanos = clocks.wallMillis() * NANOS_PER_MILLI - nanos - now.wallAheadNanos;
-        return Math.abs(movedNanos) < TOLERANCE_NANOS ? nanos : look();
+        return Math.abs(movedNanos) < TOLERANCE_NANOS ? nanos : resync();
     }
 
     /** Returns the offsets as of the last correction. */
-    public Reckoning reckoning() {
-        return reckoning;
+    public Offsets offsets() {
+        return offsets;
     }
 
     /** Compares all three clocks, updates the offsets and returns the agent's time. Costlier than a normal reading. */
-    public synchronized long look() {
+    public synchronized long resync() {
         Reading now = read();
-        Reckoning before = reckoning;
+        Offsets before = offsets;
         long wallMovedNanos = now.wallNanos - now.awakeNanos - baseNanos - before.sleptNanos - before.wallAheadNanos;
         long sleptNanos = hasUptime && now.uptimeNanos != MachineClocks.UNKNOWN
                 ? now.uptimeNanos - now.awakeNanos - uptimeAheadNanos
@@ -84,10 +84,9 @@ public final class WallClock implements LongSupplier {
         }
         uptimeAheadNanos += sleptNanos;
         if (sleptNanos > 0 || Math.abs(wallMovedNanos) >= TOLERANCE_NANOS) {
-            reckoning =
-                    new Reckoning(before.sleptNanos + sleptNanos, before.wallAheadNanos + wallMovedNanos - sleptNanos);
+            offsets = new Offsets(before.sleptNanos + sleptNanos, before.wallAheadNanos + wallMovedNanos - sleptNanos);
         }
-        return now.awakeNanos + baseNanos + reckoning.sleptNanos;
+        return now.awakeNanos + baseNanos + offsets.sleptNanos;
     }
 
     private record Reading(long startNanos, long awakeNanos, long wallNanos, long uptimeNanos) {}

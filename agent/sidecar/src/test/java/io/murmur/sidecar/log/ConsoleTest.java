@@ -68,7 +68,7 @@ class ConsoleTest {
             }
             assertEquals(1, printed().size(), out.toString());
             now += RepeatFilter.WINDOW_NANOS;
-            console.tellWhatWasLeftOut();
+            console.printSummaries();
             assertEquals(2, printed().size(), out.toString());
             assertTrue(printed().getLast().endsWith("the disk is full (299 more lines like this in a minute)"));
             console.publish(line(Level.SEVERE, "the disk is full"));
@@ -84,7 +84,7 @@ class ConsoleTest {
             }
             console.publish(line(Level.INFO, "something else"));
         }
-        assertEquals(RepeatFilter.DIFFERENT_MAX + 2, printed().size(), out.toString());
+        assertEquals(RepeatFilter.DISTINCT_MAX + 2, printed().size(), out.toString());
         assertTrue(printed().getLast().endsWith("agent999 does not answer (990 more lines like this in a minute)"));
     }
 

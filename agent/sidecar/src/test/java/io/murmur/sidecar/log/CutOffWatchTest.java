@@ -27,12 +27,12 @@ class CutOffWatchTest {
     void logsOnceWhenCutOffAndOnceWhenReconnected() {
         CutOffWatch watch = new CutOffWatch();
         try (Lines lines = new Lines(CutOffWatch.class)) {
-            watch.look(view(Status.ALIVE, Lifecycle.READY));
-            for (int i = 0; i < 3 * CutOffWatch.LOOKS; i++) {
-                watch.look(view(Status.DEAD, Lifecycle.READY));
+            watch.tick(view(Status.ALIVE, Lifecycle.READY));
+            for (int i = 0; i < 3 * CutOffWatch.TICKS_MIN; i++) {
+                watch.tick(view(Status.DEAD, Lifecycle.READY));
             }
-            watch.look(view(Status.ALIVE, Lifecycle.READY));
-            watch.look(view(Status.ALIVE, Lifecycle.READY));
+            watch.tick(view(Status.ALIVE, Lifecycle.READY));
+            watch.tick(view(Status.ALIVE, Lifecycle.READY));
             assertEquals(
                     List.of(
                             "WARNING this agent is cut off from the swarm: no other member responds; check the network",
@@ -45,11 +45,11 @@ class CutOffWatchTest {
     void anAgentIsNotCutOffWhenItOrItsPeersLeave() {
         CutOffWatch watch = new CutOffWatch();
         try (Lines lines = new Lines(CutOffWatch.class)) {
-            for (int i = 0; i < 3 * CutOffWatch.LOOKS; i++) {
-                watch.look(view(Status.LEFT, Lifecycle.READY));
+            for (int i = 0; i < 3 * CutOffWatch.TICKS_MIN; i++) {
+                watch.tick(view(Status.LEFT, Lifecycle.READY));
             }
-            for (int i = 0; i < 3 * CutOffWatch.LOOKS; i++) {
-                watch.look(view(Status.DEAD, Lifecycle.LEAVING));
+            for (int i = 0; i < 3 * CutOffWatch.TICKS_MIN; i++) {
+                watch.tick(view(Status.DEAD, Lifecycle.LEAVING));
             }
             assertEquals(List.of(), lines.seen());
         }

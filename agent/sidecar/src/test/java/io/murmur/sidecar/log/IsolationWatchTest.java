@@ -32,7 +32,7 @@ class IsolationWatchTest {
     void silentSeedsAreATroubleUntilOneResponds() {
         watch.event(new Event.LifecycleChanged(Lifecycle.JOINING));
         assertEquals(List.of(), kinds());
-        now += IsolationWatch.SILENCE_NANOS;
+        now += IsolationWatch.SEED_TIMEOUT_NANOS;
         assertEquals(List.of(Trouble.SEEDS), kinds());
         String reason = troubles.now().iterator().next().reason();
         assertTrue(reason.contains("seed.example:7946"), reason);
@@ -42,9 +42,9 @@ class IsolationWatchTest {
 
     @Test
     void agentsWithAnotherKeyAreATroubleUntilTheyAreSilent() {
-        for (int i = 0; i < IsolationWatch.CALLS; i++) {
+        for (int i = 0; i < IsolationWatch.REJECTIONS_MIN; i++) {
             assertEquals(List.of(), kinds(), "a single datagram may be stray traffic");
-            watch.unopened(Opening.OTHER_KEY, NON_MEMBER);
+            watch.openFailed(Opening.OTHER_KEY, NON_MEMBER);
         }
         assertEquals(List.of(Trouble.KEY), kinds());
         String reason = troubles.now().iterator().next().reason();
@@ -55,8 +55,8 @@ class IsolationWatchTest {
 
     @Test
     void aRejectedEnvelopeVersionIsATrouble() {
-        for (int i = 0; i < IsolationWatch.CALLS; i++) {
-            watch.unopened(Opening.OTHER_VERSION, NON_MEMBER);
+        for (int i = 0; i < IsolationWatch.REJECTIONS_MIN; i++) {
+            watch.openFailed(Opening.OTHER_VERSION, NON_MEMBER);
         }
         assertEquals(List.of(Trouble.KEY), kinds());
         String reason = troubles.now().iterator().next().reason();
@@ -66,8 +66,8 @@ class IsolationWatchTest {
     @Test
     void malformedAndReplayedDatagramsRaiseNoTrouble() {
         for (int i = 0; i < 100; i++) {
-            watch.unopened(Opening.MALFORMED, NON_MEMBER);
-            watch.unopened(Opening.REPLAYED, NON_MEMBER);
+            watch.openFailed(Opening.MALFORMED, NON_MEMBER);
+            watch.openFailed(Opening.REPLAYED, NON_MEMBER);
         }
         assertEquals(List.of(), kinds());
     }

@@ -53,14 +53,16 @@ class AdvertisedAddressTest {
     @Test
     void aSeedOnLoopbackDoesNotHideTheAgentFromOtherMachines() {
         Links machine = machine(Map.of("127.0.0.1", "127.0.0.1"), ETH0);
-        assertEquals("192.168.1.20:7946", advertised(WILDCARD, List.of(Addresses.of(socket("127.0.0.1", 7956))), machine));
+        assertEquals(
+                "192.168.1.20:7946", advertised(WILDCARD, List.of(Addresses.of(socket("127.0.0.1", 7956))), machine));
     }
 
     @Test
     void withoutSeedsAdvertisesTheFirstInterfaceWithAUsableAddress() {
         Link six = new Link("eth1", 3, List.of(ip("2001:db8::8")));
         assertEquals("192.168.1.20:7946", advertised(WILDCARD, List.of(), machine(Map.of(), six, ETH0)));
-        assertEquals("[2001:db8:0:0:0:0:0:8]:7946", advertised(socket("::", 7946), List.of(), machine(Map.of(), six, ETH0)));
+        assertEquals(
+                "[2001:db8:0:0:0:0:0:8]:7946", advertised(socket("::", 7946), List.of(), machine(Map.of(), six, ETH0)));
         assertEquals("127.0.0.1:7946", advertised(WILDCARD, List.of(), machine(Map.of())));
     }
 
@@ -78,7 +80,8 @@ class AdvertisedAddressTest {
         "[2001:db8::5]:9000, [2001:db8:0:0:0:0:0:5]:9000"
     })
     void advertisesAConfiguredAddressWithOrWithoutAPort(String configured, String expected) {
-        AdvertisedAddress advertised = AdvertisedAddress.of(configured, WILDCARD, List.of(SEED), machine(Map.of(), ETH0));
+        AdvertisedAddress advertised =
+                AdvertisedAddress.of(configured, WILDCARD, List.of(SEED), machine(Map.of(), ETH0));
         assertEquals(expected, Addresses.text(advertised.address()));
     }
 
@@ -97,14 +100,14 @@ class AdvertisedAddressTest {
     void aChangedRouteIsATroubleUntilItChangesBack() {
         Troubles troubles = new Troubles();
         AdvertisedAddress advertised = AdvertisedAddress.of("", WILDCARD, List.of(), machine(Map.of(), ETH0));
-        advertised.look(List.of(SEED), machine(Map.of()), troubles);
+        advertised.check(List.of(SEED), machine(Map.of()), troubles);
         assertTrue(troubles.now().isEmpty(), "a seed without a route raises no trouble");
-        advertised.look(List.of(SEED), machine(Map.of("10.0.0.9", "10.0.0.2")), troubles);
+        advertised.check(List.of(SEED), machine(Map.of("10.0.0.9", "10.0.0.2")), troubles);
         Troubles.Report report = troubles.now().iterator().next();
         assertEquals(Trouble.ADDRESS, report.trouble());
         assertTrue(
                 report.reason().contains("192.168.1.20:7946") && report.reason().contains("10.0.0.2"));
-        advertised.look(List.of(SEED), machine(Map.of("10.0.0.9", "192.168.1.20")), troubles);
+        advertised.check(List.of(SEED), machine(Map.of("10.0.0.9", "192.168.1.20")), troubles);
         assertTrue(troubles.now().isEmpty());
     }
 }

@@ -14,7 +14,8 @@ import io.murmur.sidecar.transport.Links;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,24 +34,24 @@ class BackgroundTasksIT {
                 DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {
             Node node = party.join();
             BackgroundTasks tasks = new BackgroundTasks(store);
-            tasks.soon(() -> {
+            tasks.onResolver(() -> {
                 resolving.countDown();
                 join(resolved);
             });
             resolving.await();
-            store.follow(() -> {
+            store.track(() -> {
                 saves.countDown();
-                return node.view().holdings();
+                return node.view().savedState();
             });
             Config config = Config.DEFAULT.with(new Config.Store(directory.toString(), ConfigDuration.parse("10ms")));
             List<Address> none = List.of();
-            tasks.begin(
+            tasks.start(
                     node,
                     new Seeds(List.of(), none),
                     AdvertisedAddress.of("", Addresses.socket(node.self().address()), none, Links.now()),
                     config);
             assertTrue(saves.await(30, TimeUnit.SECONDS), "a blocked resolver must not delay saves");
-            tasks.end();
+            tasks.stop();
         } finally {
             resolved.countDown();
         }

@@ -26,7 +26,7 @@ class DecisionBoardTest {
                     if (view.self() == update.self()) {
                         return "the update";
                     }
-                    join(Thread.ofPlatform().start(() -> board.show(update)));
+                    join(Thread.ofPlatform().start(() -> board.publish(update)));
                     return null;
                 },
                 TimeUnit.HOURS.toNanos(1));

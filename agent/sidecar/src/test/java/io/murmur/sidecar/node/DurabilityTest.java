@@ -36,28 +36,28 @@ class DurabilityTest {
 
     @AfterEach
     void repairDisk() {
-        FaultyDisk.become(Fault.NONE);
+        FaultyDisk.inject(Fault.NONE);
     }
 
     @Test
     void syncAlwaysAcknowledgesAWriteOnlyOnceItIsOnDisk() throws StoreException {
         try (Store store = FaultyDisk.store(directory, troubles)) {
             Durability always = durability(Sync.ALWAYS, WhenFailed.ACCEPT, store);
-            FaultyDisk.become(Fault.FULL);
-            store.incarnation(1);
+            FaultyDisk.inject(Fault.FULL);
+            store.saveIncarnation(1);
             Throwable failure = assertThrows(
                             CompletionException.class,
-                            () -> always.kept(written).join())
+                            () -> always.acknowledge(written).join())
                     .getCause();
             assertTrue(assertInstanceOf(Unsaved.class, failure).toString().contains("No space left on device"));
-            assertNull(always.objection());
+            assertNull(always.rejection());
             assertEquals(
                     written,
                     durability(Sync.INTERVAL, WhenFailed.ACCEPT, store)
-                            .kept(written)
+                            .acknowledge(written)
                             .join());
-            FaultyDisk.become(Fault.NONE);
-            assertEquals(written, always.kept(written).join());
+            FaultyDisk.inject(Fault.NONE);
+            assertEquals(written, always.acknowledge(written).join());
         }
     }
 
@@ -65,13 +65,13 @@ class DurabilityTest {
     void whenFailedRefuseRejectsWritesWhileTheDiskFails() throws StoreException {
         try (Store store = FaultyDisk.store(directory, troubles)) {
             Durability rejecting = durability(Sync.INTERVAL, WhenFailed.REFUSE, store);
-            assertNull(rejecting.objection());
-            FaultyDisk.become(Fault.FULL);
-            store.incarnation(1);
-            assertTrue(String.valueOf(rejecting.objection()).contains("No space left on device"));
-            FaultyDisk.become(Fault.NONE);
+            assertNull(rejecting.rejection());
+            FaultyDisk.inject(Fault.FULL);
+            store.saveIncarnation(1);
+            assertTrue(String.valueOf(rejecting.rejection()).contains("No space left on device"));
+            FaultyDisk.inject(Fault.NONE);
             store.saved().join();
-            assertNull(rejecting.objection());
+            assertNull(rejecting.rejection());
         }
     }
 

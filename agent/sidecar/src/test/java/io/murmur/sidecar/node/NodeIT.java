@@ -24,8 +24,8 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -70,8 +70,9 @@ class NodeIT {
             killed.kill();
             left.leave().join();
             left.close();
-            swarm.await("one dead", () -> swarm.believes(observer, killed.self().id(), Status.DEAD));
-            swarm.await("one left", () -> swarm.believes(observer, left.self().id(), Status.LEFT));
+            swarm.await(
+                    "one dead", () -> swarm.hasStatus(observer, killed.self().id(), Status.DEAD));
+            swarm.await("one left", () -> swarm.hasStatus(observer, left.self().id(), Status.LEFT));
             Party.put(observer, "still", "here");
             swarm.awaitEverywhere("still", "here");
         }

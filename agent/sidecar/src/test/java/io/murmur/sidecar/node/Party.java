@@ -142,7 +142,7 @@ public final class Party implements AutoCloseable {
                 .join();
     }
 
-    boolean believes(Node node, long id, Status status) {
+    boolean hasStatus(Node node, long id, Status status) {
         Member member = node.view().roster().find(id);
         return member != null && member.status() == status;
     }

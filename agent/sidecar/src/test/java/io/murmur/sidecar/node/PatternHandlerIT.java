@@ -3,7 +3,6 @@ package io.murmur.sidecar.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.config.ConfigReader;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
@@ -13,13 +12,11 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.Version;
 import io.murmur.protocol.state.Writer;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.testing.Eventually;import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +32,7 @@ class PatternHandlerIT {
                 events: {handlers: [{on: pattern, run: [/bin/sh, -c, 'echo $MURMUR_PATTERN $MURMUR_SUBJECT >> %s']}]}
                 """.formatted(output);
         try (TestSwarm swarm = new TestSwarm()) {
-Sidecar sidecar = swarm.start(yaml);
+            Sidecar sidecar = swarm.start(yaml);
             Eventually.until(() -> {
                 for (int agent = 1; agent <= 30; agent++) {
                     receive(sidecar.node(), agent, agent == 7 ? 9000 : agent);
@@ -54,7 +51,7 @@ Sidecar sidecar = swarm.start(yaml);
         Entry entry = Entry.put(origin, key, Integer.toString(number).getBytes(UTF_8), new Hasher());
         // An entry with this much delay does not count towards the lock-step pattern.
         Event event = new Event.EntryApplied(entry, agent, 1, Long.MAX_VALUE);
-        node.ask((_, _) -> {
+        node.execute((_, _) -> {
                     node.patterns().event(event);
                     return event;
                 })

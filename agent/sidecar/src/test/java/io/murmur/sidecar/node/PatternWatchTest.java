@@ -23,7 +23,7 @@ class PatternWatchTest {
     void reportsSuccessiveDeathsAsACascade() {
         PatternWatch watch =
                 new PatternWatch(() -> TimeUnit.SECONDS.toNanos(seconds), () -> Instant.ofEpochSecond(seconds));
-        watch.begin(() -> 20);
+        watch.start(() -> 20);
         watch.follows(notified::add);
         for (int i = 0; i < 6; i++) {
             Member member = new Member(i, new Address(0, i, 7946), 1, Status.DEAD, "member " + i);

@@ -3,7 +3,7 @@ package io.murmur.sidecar.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.protocol.roster.Address;
-import io.murmur.sidecar.node.Peers.Speech;
+import io.murmur.sidecar.node.Peers.Versions;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -14,14 +14,14 @@ class PeersTest {
 
     private final Peers peers = new Peers(16, 1);
 
-    private static Speech speech(Peers peers, Address to, boolean versionOneInUse) {
-        return peers.speech(to, peers.at(to), versionOneInUse);
+    private static Versions speech(Peers peers, Address to, boolean versionOneInUse) {
+        return peers.versions(to, peers.at(to), versionOneInUse);
     }
 
     @Test
     void aSwarmWithoutOldAgentsNeverUsesVersionOne() {
         for (int i = 0; i < 1_000; i++) {
-            assertEquals(Speech.TWO, speech(peers, ONE, false));
+            assertEquals(Versions.TWO, speech(peers, ONE, false));
         }
     }
 
@@ -29,13 +29,13 @@ class PeersTest {
     void aSilentSeedIsTriedInBothVersions() {
         peers.seeds(List.of(ONE));
         for (int i = 0; i < Peers.UNANSWERED_MAX; i++) {
-            assertEquals(Speech.TWO, speech(peers, ONE, false));
+            assertEquals(Versions.TWO, speech(peers, ONE, false));
             // seeds are set again after every resolution
             peers.seeds(List.of(ONE));
         }
-        assertEquals(Speech.BOTH, speech(peers, ONE, false));
-        peers.heard(ONE, 2);
-        assertEquals(Speech.TWO, speech(peers, ONE, false));
+        assertEquals(Versions.BOTH, speech(peers, ONE, false));
+        peers.onReceived(ONE, 2);
+        assertEquals(Versions.TWO, speech(peers, ONE, false));
     }
 
     @Test
@@ -43,36 +43,36 @@ class PeersTest {
         Peers uncached = new Peers(0, 1);
         uncached.seeds(List.of(ONE));
         for (int i = 0; i < Peers.UNANSWERED_MAX; i++) {
-            assertEquals(Speech.TWO, speech(uncached, ONE, false));
+            assertEquals(Versions.TWO, speech(uncached, ONE, false));
         }
-        assertEquals(Speech.BOTH, speech(uncached, ONE, false));
+        assertEquals(Versions.BOTH, speech(uncached, ONE, false));
     }
 
     @Test
     void anOldAgentGetsBothVersionsAndThenOnlyVersionOne() {
-        peers.heard(ONE, 1);
-        assertEquals(Speech.BOTH, speech(peers, ONE, true));
-        for (int i = 1; i < Peers.ONES_MIN; i++) {
-            peers.heard(ONE, 1);
+        peers.onReceived(ONE, 1);
+        assertEquals(Versions.BOTH, speech(peers, ONE, true));
+        for (int i = 1; i < Peers.DOWNGRADE_STREAK; i++) {
+            peers.onReceived(ONE, 1);
         }
-        assertEquals(Speech.ONE, speech(peers, ONE, true));
+        assertEquals(Versions.ONE, speech(peers, ONE, true));
     }
 
     @Test
     void inAMixedSwarmAnUnknownPeerGetsBothVersions() {
-        assertEquals(Speech.BOTH, speech(peers, TWO, true));
-        peers.heard(TWO, 2);
-        assertEquals(Speech.TWO, speech(peers, TWO, true));
+        assertEquals(Versions.BOTH, speech(peers, TWO, true));
+        peers.onReceived(TWO, 2);
+        assertEquals(Versions.TWO, speech(peers, TWO, true));
     }
 
     @Test
     void anOldAgentThatReplacesANewOneIsDetected() {
-        peers.heard(ONE, 2);
-        for (int i = 0; i < Peers.ONES_DOUBTED_MIN; i++) {
-            assertEquals(Speech.TWO, speech(peers, ONE, true));
-            peers.heard(ONE, 1);
+        peers.onReceived(ONE, 2);
+        for (int i = 0; i < Peers.FALLBACK_STREAK; i++) {
+            assertEquals(Versions.TWO, speech(peers, ONE, true));
+            peers.onReceived(ONE, 1);
         }
-        assertEquals(Speech.BOTH, speech(peers, ONE, true));
+        assertEquals(Versions.BOTH, speech(peers, ONE, true));
     }
 
     @Test
@@ -80,8 +80,8 @@ class PeersTest {
         Peers strict = new Peers(16, 2);
         strict.seeds(List.of(ONE));
         for (int i = 0; i < 100; i++) {
-            strict.heard(ONE, 1);
-            assertEquals(Speech.TWO, speech(strict, ONE, true));
+            strict.onReceived(ONE, 1);
+            assertEquals(Versions.TWO, speech(strict, ONE, true));
         }
     }
 
@@ -89,25 +89,25 @@ class PeersTest {
     @Test
     void twoDowngradedAgentsReturnToVersionTwo() {
         Peers other = new Peers(16, 1);
-        for (int i = 0; i < Peers.ONES_MIN; i++) {
-            peers.heard(TWO, 1);
-            other.heard(ONE, 1);
+        for (int i = 0; i < Peers.DOWNGRADE_STREAK; i++) {
+            peers.onReceived(TWO, 1);
+            other.onReceived(ONE, 1);
         }
         Random lost = new Random(7);
-        for (int i = 0; i < 10 * Peers.TRIAL; i++) {
+        for (int i = 0; i < 10 * Peers.UPGRADE_PROBE_INTERVAL; i++) {
             deliver(speech(peers, TWO, true), other, ONE, lost);
             deliver(speech(other, ONE, true), peers, TWO, lost);
         }
-        assertEquals(Speech.TWO, speech(peers, TWO, true));
-        assertEquals(Speech.TWO, speech(other, ONE, true));
+        assertEquals(Versions.TWO, speech(peers, TWO, true));
+        assertEquals(Versions.TWO, speech(other, ONE, true));
     }
 
-    private static void deliver(Speech speech, Peers to, Address from, Random lost) {
-        if (speech != Speech.TWO && lost.nextInt(4) > 0) {
-            to.heard(from, 1);
+    private static void deliver(Versions speech, Peers to, Address from, Random lost) {
+        if (speech != Versions.TWO && lost.nextInt(4) > 0) {
+            to.onReceived(from, 1);
         }
-        if (speech != Speech.ONE && lost.nextInt(4) > 0) {
-            to.heard(from, 2);
+        if (speech != Versions.ONE && lost.nextInt(4) > 0) {
+            to.onReceived(from, 2);
         }
     }
 }

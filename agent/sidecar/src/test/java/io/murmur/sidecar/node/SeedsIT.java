@@ -28,7 +28,7 @@ class SeedsIT {
             store.save();
 
             other.leave().join();
-            swarm.await("it has left", () -> swarm.believes(last, other.self().id(), Status.LEFT));
+            swarm.await("it has left", () -> swarm.hasStatus(last, other.self().id(), Status.LEFT));
             store.save();
         }
         try (DiskStore store = DiskStore.open(directory, 1 << 20, Duration.ofDays(1), new Troubles())) {

@@ -50,16 +50,17 @@ class KillIT {
     private void kill(int times) throws Exception {
         ProcessSwarm.set(environment, "store.dataDir", folder.resolve("data").toString());
         Random random = new Random();
-        List<Ledger> writers =
-                random.longs(WRITERS).mapToObj(seed -> new Ledger(api, seed)).toList();
+        List<CheckedWriter> writers = random.longs(WRITERS)
+                .mapToObj(seed -> new CheckedWriter(api, seed))
+                .toList();
         for (int run = 0; run < times; run++) {
             try (Program agent = start()) {
-                Ledger.compare(writers);
-                Ledger.write(writers, 1 + random.nextInt(ACKS_MAX), agent::kill);
+                CheckedWriter.compare(writers);
+                CheckedWriter.write(writers, 1 + random.nextInt(ACKS_MAX), agent::kill);
             }
         }
         try (Program agent = start()) {
-            Ledger.compare(writers);
+            CheckedWriter.compare(writers);
             agent.end();
         }
     }

@@ -6,13 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
-import io.murmur.sidecar.security.Keyring;
-import io.murmur.sidecar.testing.TestSwarm;import java.net.DatagramSocket;
+import io.murmur.sidecar.testing.TestSwarm;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +29,8 @@ class PreflightTest {
     @Test
     void findsStartupErrorsWithoutStarting(@TempDir Path folder) throws Exception {
         assertDoesNotThrow(() -> Preflight.check(Config.DEFAULT));
-        assertTrue(rejection("api: {bind: '0.0.0.0:7947'}").startsWith("api.bind: 0.0.0.0:7947 is not a loopback address"));
+        assertTrue(rejection("api: {bind: '0.0.0.0:7947'}")
+                .startsWith("api.bind: 0.0.0.0:7947 is not a loopback address"));
         assertDoesNotThrow(() -> Preflight.check(config("api: {bind: '0.0.0.0:7947', exposed: true}")));
         assertDoesNotThrow(() -> Preflight.check(config("api: {bind: '0.0.0.0:7947', enabled: false}")));
         assertTrue(rejection("telemetry: {configuration: no.yaml}").contains("cannot read no.yaml"));
@@ -42,11 +41,10 @@ class PreflightTest {
     @Test
     void aBindFailureNamesItsSetting() throws Exception {
         try (TestSwarm swarm = new TestSwarm();
-DatagramSocket taken = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+                DatagramSocket taken = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
             Config config = config("agent: {bind: '" + address + "'}\napi: {enabled: false}");
-            String message = String.valueOf(assertThrows(
-                            IllegalArgumentException.class, () -> swarm.start(config))
+            String message = String.valueOf(assertThrows(IllegalArgumentException.class, () -> swarm.start(config))
                     .getMessage());
             assertTrue(message.startsWith("agent.bind: cannot listen at " + address + ": "), message);
         }

@@ -1,6 +1,7 @@
 package io.murmur.sidecar.run;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.config.Sockets;
@@ -54,6 +55,7 @@ class SupervisorIT {
     @Test
     void ignoresAMissingNotifySocket(@TempDir Path folder) {
         assertDoesNotThrow(Supervisor.of(Map.of())::ready);
-        assertDoesNotThrow(Supervisor.of(Map.of("NOTIFY_SOCKET", folder.resolve("missing").toString()))::ready);
+        assertDoesNotThrow(
+                Supervisor.of(Map.of("NOTIFY_SOCKET", folder.resolve("missing").toString()))::ready);
     }
 }

@@ -53,13 +53,16 @@ class EnvelopeProperties {
             @ForAll @IntRange(min = 1, max = 2) int version) {
         byte[] sealed = seal(version, envelope("swarm", KEY), datagram);
         // aim a third of the flips at the header
-        int changed = Math.floorMod(position, 3) == 0 ? Math.floorMod(position / 3, 25) : Math.floorMod(position, sealed.length);
+        int changed = Math.floorMod(position, 3) == 0
+                ? Math.floorMod(position / 3, 25)
+                : Math.floorMod(position, sealed.length);
         sealed[changed] ^= (byte) (1 << bit);
         assertNotEquals(Opening.OPENED, open(receiver, sealed));
     }
 
     @Property
-    void rejectsTruncatedAndExtendedDatagrams(@ForAll @Size(max = 200) byte[] datagram, @ForAll @IntRange(max = 300) int length) {
+    void rejectsTruncatedAndExtendedDatagrams(
+            @ForAll @Size(max = 200) byte[] datagram, @ForAll @IntRange(max = 300) int length) {
         byte[] sealed = seal(2, envelope("swarm", KEY), datagram);
         if (length != sealed.length) {
             assertNotEquals(Opening.OPENED, open(receiver, Arrays.copyOf(sealed, length)));
@@ -150,7 +153,7 @@ class EnvelopeProperties {
         assertEquals(Opening.OPENED, open(receiver, seal(2, sender, new byte[9])));
         assertEquals(nowMillis, receiver.sentMillis());
         assertEquals(Opening.OPENED, open(receiver, seal(1, sender, new byte[9])));
-        assertEquals(Envelope.NOT_SAID, receiver.sentMillis());
+        assertEquals(Envelope.NO_TIMESTAMP, receiver.sentMillis());
     }
 
     @Example
@@ -158,18 +161,18 @@ class EnvelopeProperties {
         Envelope other = envelope("swarm", KEY);
         Envelope third = envelope("swarm", KEY);
         assertEquals(Opening.OPENED, open(other, seal(2, receiver, new byte[9])));
-        assertFalse(other.oneIsSpoken());
+        assertFalse(other.isVersionOneInUse());
         assertEquals(Opening.OPENED, open(receiver, seal(1, envelope("swarm", KEY), new byte[9])));
         assertEquals(Opening.OPENED, open(other, seal(2, receiver, new byte[9])));
         assertEquals(Opening.OPENED, open(third, seal(2, other, new byte[9])));
-        assertTrue(third.oneIsSpoken());
+        assertTrue(third.isVersionOneInUse());
         for (int minute = 0; minute < 61; minute++) {
             // they keep relaying the stamp to each other
             nowMillis += 60_000;
             assertEquals(Opening.OPENED, open(third, seal(2, other, new byte[9])));
             assertEquals(Opening.OPENED, open(other, seal(2, third, new byte[9])));
         }
-        assertFalse(other.oneIsSpoken() || third.oneIsSpoken());
+        assertFalse(other.isVersionOneInUse() || third.isVersionOneInUse());
     }
 
     @Example
@@ -189,7 +192,7 @@ class EnvelopeProperties {
             boolean expected = counter > highest || (highest - counter < ReplayWindow.WIDTH && !seen.contains(counter));
             assertEquals(expected, window.admits(counter));
             if (expected) {
-                window.note(counter);
+                window.markSeen(counter);
                 seen.add(counter);
                 highest = Math.max(highest, counter);
             }

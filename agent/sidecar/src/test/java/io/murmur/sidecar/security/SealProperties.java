@@ -120,7 +120,8 @@ class SealProperties {
         byte[] seal = received.getFirst().seal();
         seal[Math.floorMod(position, seal.length)] ^= (byte) (1 << bit);
         assertFalse(verifier.genuine(received.getFirst().sealed(seal)));
-        assertFalse(verifier.genuine(received.getFirst().sealed(received.getLast().seal())), "the seal of another entry");
+        assertFalse(
+                verifier.genuine(received.getFirst().sealed(received.getLast().seal())), "the seal of another entry");
     }
 
     @Example

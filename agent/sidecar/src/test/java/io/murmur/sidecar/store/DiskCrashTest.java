@@ -26,7 +26,7 @@ class DiskCrashTest {
 
     @AfterEach
     void repairDisk() {
-        FaultyDisk.become(Fault.NONE);
+        FaultyDisk.inject(Fault.NONE);
     }
 
     @Test
@@ -42,27 +42,26 @@ class DiskCrashTest {
 
     private void crash(int times, long seed) throws StoreException {
         Random random = new Random(seed);
-        List<State> possible = List.of(Memories.EMPTY);
+        List<State> possible = List.of(SavedStates.EMPTY);
         int version = 0;
         for (int run = 0; run < times; run++) {
             DiskStore store = FaultyDisk.store(directory, new Troubles());
-            State found = Memories.EMPTY.apply(store.restored().entries());
+            State found = SavedStates.EMPTY.apply(store.restored().entries());
             assertTrue(
-                    possible.contains(found),
-                    "seed " + seed + ", crash " + run + ": " + possible + " became " + found);
-            FaultyDisk.become(crashAfter(1 + random.nextInt(WRITES_MAX), random.nextDouble()));
+                    possible.contains(found), "seed " + seed + ", crash " + run + ": " + possible + " became " + found);
+            FaultyDisk.inject(crashAfter(1 + random.nextInt(WRITES_MAX), random.nextDouble()));
             possible = List.of(found);
             while (possible.size() == 1) {
-                State next = Memories.state(random.nextInt(ENTRIES_MAX), ++version);
+                State next = SavedStates.state(random.nextInt(ENTRIES_MAX), ++version);
                 possible = save(store, next) ? List.of(next) : List.of(possible.getFirst(), next);
             }
             store.abandon();
-            FaultyDisk.become(Fault.NONE);
+            FaultyDisk.inject(Fault.NONE);
         }
     }
 
     private static boolean save(DiskStore store, State state) {
-        store.follow(() -> Memories.of(state, 1));
+        store.track(() -> SavedStates.of(state, 1));
         try {
             store.saved().join();
             return true;

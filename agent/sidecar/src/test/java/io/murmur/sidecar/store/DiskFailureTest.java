@@ -37,18 +37,18 @@ class DiskFailureTest {
 
     @AfterEach
     void repairDisk() {
-        FaultyDisk.become(Fault.NONE);
+        FaultyDisk.inject(Fault.NONE);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void writesDuringAFailureAreSavedOnceTheDiskRecovers(boolean torn) throws StoreException {
-        State last = Memories.state(300, 3);
+        State last = SavedStates.state(300, 3);
         try (DiskStore store = open()) {
-            setState(store, Memories.state(200, 1));
+            setState(store, SavedStates.state(200, 1));
             store.saved().join();
-            FaultyDisk.become(torn ? Fault.TORN : Fault.FULL);
-            setState(store, Memories.state(100, 2));
+            FaultyDisk.inject(torn ? Fault.TORN : Fault.FULL);
+            setState(store, SavedStates.state(100, 2));
             CompletionException failed =
                     assertThrows(CompletionException.class, () -> store.saved().join());
             Troubles.Report report = troubles.now().iterator().next();
@@ -56,53 +56,53 @@ class DiskFailureTest {
             assertTrue(report.reason().contains(torn ? "Input/output error" : "No space left on device"));
             assertTrue(String.valueOf(failed.getMessage()).contains(torn ? "Input/output" : "No space left"));
             setState(store, last);
-            FaultyDisk.become(Fault.NONE);
+            FaultyDisk.inject(Fault.NONE);
             store.saved().join();
             assertTrue(troubles.now().isEmpty());
         }
         try (DiskStore store = open()) {
-            assertEquals(last, Memories.EMPTY.apply(store.restored().entries()));
+            assertEquals(last, SavedStates.EMPTY.apply(store.restored().entries()));
         }
     }
 
     @Test
     void anUnreadableFileIsMovedAsideAndRecreated() throws StoreException, IOException {
-        State state = Memories.state(300, 3);
+        State state = SavedStates.state(300, 3);
         long id;
         try (DiskStore store = open()) {
             id = store.owner().id();
             setState(store, state);
             store.saved().join();
-            FaultyDisk.become(Fault.FULL);
-            setState(store, Memories.EMPTY);
+            FaultyDisk.inject(Fault.FULL);
+            setState(store, SavedStates.EMPTY);
             assertThrows(CompletionException.class, () -> store.saved().join());
             Files.writeString(directory.resolve("agent.mv"), "noise ".repeat(5_000));
             setState(store, state);
-            FaultyDisk.become(Fault.NONE);
+            FaultyDisk.inject(Fault.NONE);
             store.saved().join();
         }
         assertTrue(Files.exists(directory.resolve("agent.mv.damaged")));
         try (DiskStore store = open()) {
             assertEquals(id, store.owner().id());
-            assertEquals(state, Memories.EMPTY.apply(store.restored().entries()));
+            assertEquals(state, SavedStates.EMPTY.apply(store.restored().entries()));
         }
     }
 
     @Test
     void aVoteIsNotDurableUntilAFullDiskHasSpace() throws StoreException {
         try (DiskStore store = open()) {
-            setState(store, Memories.EMPTY);
-            ElectionStore elections = store.keeper();
+            setState(store, SavedStates.EMPTY);
+            ElectionStore elections = store.elections();
             elections.kept(1, FOUNDING);
-            FaultyDisk.become(Fault.FULL);
+            FaultyDisk.inject(Fault.FULL);
             assertFalse(elections.keep(1, 7, 3));
             assertFalse(elections.keep(1, 7, 3));
-            FaultyDisk.become(Fault.NONE);
+            FaultyDisk.inject(Fault.NONE);
             store.saved().join();
             assertTrue(elections.keep(1, 7, 3));
         }
         try (DiskStore store = open()) {
-            assertEquals(new HardState(7, 3, FOUNDING, false), store.keeper().kept(1, FOUNDING));
+            assertEquals(new HardState(7, 3, FOUNDING, false), store.elections().kept(1, FOUNDING));
         }
     }
 
@@ -110,28 +110,28 @@ class DiskFailureTest {
     @Test
     void aHungDiskDoesNotBlockCallers() throws StoreException {
         try (DiskStore store = open()) {
-            setState(store, Memories.EMPTY);
-            store.keeper().kept(1, FOUNDING);
+            setState(store, SavedStates.EMPTY);
+            store.elections().kept(1, FOUNDING);
             store.saved().join();
             CountDownLatch resumed = new CountDownLatch(1);
-            FaultyDisk.become((file, bytes, position) -> {
+            FaultyDisk.inject((file, bytes, position) -> {
                 try {
                     resumed.await();
                 } catch (InterruptedException e) {
                     throw new IOException(e);
                 }
             });
-            assertFalse(store.keeper().keep(1, 7, 3));
+            assertFalse(store.elections().keep(1, 7, 3));
             store.save();
             assertFalse(store.saved().isDone());
             resumed.countDown();
             store.saved().join();
-            assertTrue(store.keeper().keep(1, 7, 3));
+            assertTrue(store.elections().keep(1, 7, 3));
         }
     }
 
     private static void setState(DiskStore store, State state) {
-        store.follow(() -> Memories.of(state, 9));
+        store.track(() -> SavedStates.of(state, 9));
     }
 
     private DiskStore open() throws StoreException {

@@ -34,17 +34,17 @@ class DiskStoreTest {
 
     @Test
     void restoresIdentityAndState() throws StoreException {
-        State state = Memories.EMPTY.apply(List.of(Memories.entry(5, "a", "1"), Memories.entry(6, "b", "2")));
-        State later = state.apply(List.of(Memories.entry(9, "b", "3"))).collect(4);
+        State state = SavedStates.EMPTY.apply(List.of(SavedStates.entry(5, "a", "1"), SavedStates.entry(6, "b", "2")));
+        State later = state.apply(List.of(SavedStates.entry(9, "b", "3"))).collect(4);
         Bytes content = Bytes.of(new byte[100]);
         long id;
         try (DiskStore store = open()) {
             id = store.owner().id();
-            store.incarnation(7);
-            store.incarnation(6); // concurrent callers may arrive out of order
-            store.contents().keep(hasher.value(content.toArray(), 0, content.length()), content);
+            store.saveIncarnation(7);
+            store.saveIncarnation(6); // concurrent callers may arrive out of order
+            store.contents().put(hasher.value(content.toArray(), 0, content.length()), content);
             save(store, state, 6);
-            store.follow(() -> Memories.of(later, 9));
+            store.track(() -> SavedStates.of(later, 9));
         }
         try (DiskStore store = open()) {
             RestoredState found = store.restored();
@@ -52,15 +52,15 @@ class DiskStoreTest {
             assertEquals(7, found.incarnation());
             assertEquals(9, found.lastVersion());
             assertEquals(4, found.watermark());
-            assertEquals(later, Memories.EMPTY.apply(found.entries()).collect(4));
+            assertEquals(later, SavedStates.EMPTY.apply(found.entries()).collect(4));
             assertEquals(1, store.contents().hashes().size());
         }
     }
 
     @Test
     void removesCollectedTombstones() throws StoreException {
-        Entry tombstone = Entry.tombstone(new Origin(5, 1, Scope.SWARM), Memories.bytes("a"), hasher);
-        State dead = Memories.EMPTY.apply(List.of(tombstone));
+        Entry tombstone = Entry.tombstone(new Origin(5, 1, Scope.SWARM), SavedStates.bytes("a"), hasher);
+        State dead = SavedStates.EMPTY.apply(List.of(tombstone));
         try (DiskStore store = open()) {
             save(store, dead, 5);
             save(store, dead.collect(5), 5);
@@ -73,13 +73,13 @@ class DiskStoreTest {
     @Test
     void aDeletedValueLeavesTheFileInTimeAndTheRestStays() throws StoreException, IOException {
         String secret = "the-deleted-secret";
-        State before = Memories.state(100, 1).apply(List.of(Memories.entry(2, "a", secret)));
+        State before = SavedStates.state(100, 1).apply(List.of(SavedStates.entry(2, "a", secret)));
         State after =
-                before.apply(List.of(Entry.tombstone(new Origin(3, 1, Scope.SWARM), Memories.bytes("a"), hasher)));
+                before.apply(List.of(Entry.tombstone(new Origin(3, 1, Scope.SWARM), SavedStates.bytes("a"), hasher)));
         long id;
         try (DiskStore store = open()) {
             id = store.owner().id();
-            store.incarnation(7);
+            store.saveIncarnation(7);
             save(store, before, 2);
             save(store, after, 3);
         }
@@ -99,19 +99,19 @@ class DiskStoreTest {
         try (DiskStore again = open()) {
             assertEquals(id, again.owner().id());
             assertEquals(7, again.restored().incarnation());
-            assertEquals(after, Memories.EMPTY.apply(again.restored().entries()));
+            assertEquals(after, SavedStates.EMPTY.apply(again.restored().entries()));
         }
     }
 
     @Test
     void savedStateSurvivesACrash() throws StoreException {
-        State state = Memories.state(100, 1);
+        State state = SavedStates.state(100, 1);
         DiskStore crashed = open();
         save(crashed, state, 1);
-        crashed.follow(() -> Memories.of(Memories.state(200, 1), 1));
+        crashed.track(() -> SavedStates.of(SavedStates.state(200, 1), 1));
         crashed.abandon();
         try (DiskStore store = open()) {
-            assertEquals(state, Memories.EMPTY.apply(store.restored().entries()));
+            assertEquals(state, SavedStates.EMPTY.apply(store.restored().entries()));
         }
     }
 
@@ -164,7 +164,7 @@ class DiskStoreTest {
     private long fill(boolean closeCleanly) throws StoreException {
         DiskStore store = open();
         for (int version = 1; version <= 20; version++) {
-            save(store, Memories.state(500, version), version);
+            save(store, SavedStates.state(500, version), version);
         }
         if (closeCleanly) {
             store.close();
@@ -190,18 +190,19 @@ class DiskStoreTest {
     void reportsADirectoryThatCannotBeCreated() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "x");
         StoreException rejected = assertThrows(
-                StoreException.class, () -> DiskStore.open(file.resolve("below"), CONTENTS_MAX, Duration.ofDays(1), new Troubles()));
+                StoreException.class,
+                () -> DiskStore.open(file.resolve("below"), CONTENTS_MAX, Duration.ofDays(1), new Troubles()));
         assertEquals(Reason.INACCESSIBLE, rejected.reason());
     }
 
     @Test
     void theFileStaysCompactUnderRepeatedWrites() throws StoreException, IOException {
-        State state = Memories.state(5_000, 1);
+        State state = SavedStates.state(5_000, 1);
         try (DiskStore store = open()) {
             save(store, state, 1);
             long least = Files.size(file());
             for (int version = 2; version < 200; version++) {
-                state = state.apply(List.of(Memories.entry(version, "key-" + version * 25, "x".repeat(100))));
+                state = state.apply(List.of(SavedStates.entry(version, "key-" + version * 25, "x".repeat(100))));
                 save(store, state, version);
             }
             assertFalse(Files.size(file()) > 8 * least, Files.size(file()) + " bytes, at first " + least);
@@ -213,7 +214,7 @@ class DiskStoreTest {
     }
 
     private static void save(DiskStore store, State state, long lastVersion) {
-        store.follow(() -> Memories.of(state, lastVersion));
+        store.track(() -> SavedStates.of(state, lastVersion));
         store.saved().join();
     }
 

@@ -35,7 +35,7 @@ public final class FaultyDisk extends FilePathWrapper {
             throw new IOException("Input/output error");
         };
 
-        void strike(FileChannel file, ByteBuffer bytes, long position) throws IOException;
+        void apply(FileChannel file, ByteBuffer bytes, long position) throws IOException;
     }
 
     /** Opens a store on this file system. */
@@ -49,7 +49,7 @@ public final class FaultyDisk extends FilePathWrapper {
         return new DataDirectory(directory, SCHEME + ":");
     }
 
-    public static void become(Fault next) {
+    public static void inject(Fault next) {
         fault = next;
     }
 
@@ -77,7 +77,7 @@ public final class FaultyDisk extends FilePathWrapper {
 
         @Override
         public synchronized int write(ByteBuffer source, long position) throws IOException {
-            fault.strike(base, source, position);
+            fault.apply(base, source, position);
             return base.write(source, position);
         }
 
@@ -88,7 +88,7 @@ public final class FaultyDisk extends FilePathWrapper {
 
         @Override
         public void force(boolean metadata) throws IOException {
-            fault.strike(base, ByteBuffer.allocate(0), 0);
+            fault.apply(base, ByteBuffer.allocate(0), 0);
             base.force(metadata);
         }
 

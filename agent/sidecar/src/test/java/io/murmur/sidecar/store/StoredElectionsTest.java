@@ -15,7 +15,8 @@ import io.murmur.sidecar.health.Troubles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;import java.util.HexFormat;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class StoredElectionsTest {
     @Test
     void electionStateSurvivesARestart() throws StoreException {
         try (DiskStore store = open()) {
-            ElectionStore keeper = store.keeper();
+            ElectionStore keeper = store.elections();
             assertEquals(HardState.fresh(FOUNDING), keeper.kept(1, FOUNDING));
             keeper.keep(1, 7, 3);
             keeper.keep(1, LATER);
@@ -44,7 +45,7 @@ class StoredElectionsTest {
             keeper.kept(2, FOUNDING);
         }
         try (DiskStore store = open()) {
-            ElectionStore keeper = store.keeper();
+            ElectionStore keeper = store.elections();
             assertEquals(new HardState(8, 5, LATER, false), keeper.kept(1, Configuration.NONE));
             assertEquals(new HardState(0, HardState.NOBODY, FOUNDING, false), keeper.kept(2, Configuration.NONE));
             assertEquals(HardState.fresh(LATER), keeper.kept(3, LATER));
@@ -54,12 +55,12 @@ class StoredElectionsTest {
     @Test
     void theLastGroupSurvivesARestart() throws StoreException {
         try (DiskStore store = open()) {
-            assertEquals(0, store.keeper().group());
-            store.keeper().group(7);
-            store.keeper().group(9);
+            assertEquals(0, store.elections().group());
+            store.elections().group(7);
+            store.elections().group(9);
         }
         try (DiskStore store = open()) {
-            assertEquals(9, store.keeper().group());
+            assertEquals(9, store.elections().group());
         }
         facts.put("group", new byte[3]);
         assertEquals(0, elections.group());
@@ -79,17 +80,19 @@ class StoredElectionsTest {
     }
 
     @Test
-void writesTheReleasedRecordFormat() {
-elections.keep(1, LATER);
-String sequenceAndAbstains = "0000000000000001" + "01";
-String configuration = "0000000000000007" + "00000003" + "%016x".formatted(LATER.first()) + "00000003";
-String members = "00000003" + "0000000000000003" + "0000000000000005" + "0000000000000009";
-HardState lost = HardState.lost(LATER);
-assertEquals(sequenceAndAbstains + "%016x%016x".formatted(lost.term(), lost.vote()) + configuration + members, HexFormat.of().formatHex(map.getOrDefault(1L, new byte[0])));
-}
+    void writesTheReleasedRecordFormat() {
+        elections.keep(1, LATER);
+        String sequenceAndAbstains = "0000000000000001" + "01";
+        String configuration = "0000000000000007" + "00000003" + "%016x".formatted(LATER.first()) + "00000003";
+        String members = "00000003" + "0000000000000003" + "0000000000000005" + "0000000000000009";
+        HardState lost = HardState.lost(LATER);
+        assertEquals(
+                sequenceAndAbstains + "%016x%016x".formatted(lost.term(), lost.vote()) + configuration + members,
+                HexFormat.of().formatHex(map.getOrDefault(1L, new byte[0])));
+    }
 
-@Test
-void aTruncatedRecordIsLostPermanently() {
+    @Test
+    void aTruncatedRecordIsLostPermanently() {
         elections.kept(1, FOUNDING);
         elections.keep(1, 7, 3);
         byte[] intact = map.getOrDefault(1L, new byte[0]);
@@ -111,8 +114,8 @@ void aTruncatedRecordIsLostPermanently() {
         assertEquals(StoredElections.KNOWN_MAX, map.size());
         assertFalse(map.containsKey(10L));
         assertFalse(
-                elections.kept(last - StoredElections.WHOLE_MAX + 1, FOUNDING).abstains());
-        assertTrue(elections.kept(last - StoredElections.WHOLE_MAX, FOUNDING).abstains());
+                elections.kept(last - StoredElections.FULL_MAX + 1, FOUNDING).abstains());
+        assertTrue(elections.kept(last - StoredElections.FULL_MAX, FOUNDING).abstains());
     }
 
     private DiskStore open() throws StoreException {

@@ -74,7 +74,8 @@ public final class ProcessSwarm implements AutoCloseable {
             }
             for (Member member : swarm.members) {
                 member.program.await(
-                        "all agents know each other", () -> member.health().path("members").asInt() == names.size());
+                        "all agents know each other",
+                        () -> member.health().path("members").asInt() == names.size());
             }
             return swarm;
         } catch (Exception | AssertionError e) {

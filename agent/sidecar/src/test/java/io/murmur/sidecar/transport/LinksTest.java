@@ -53,7 +53,7 @@ class LinksTest {
     void theRouteToLoopbackStartsAtLoopback() {
         Links here = Links.now();
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        assertEquals(Optional.of(loopback), here.ways().from(new InetSocketAddress(loopback, 9)));
+        assertEquals(Optional.of(loopback), here.routing().sourceAddress(new InetSocketAddress(loopback, 9)));
         assertTrue(here.links().stream().noneMatch(link -> link.name().startsWith("docker")));
     }
 }

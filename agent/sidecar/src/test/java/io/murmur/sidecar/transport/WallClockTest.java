@@ -27,14 +27,14 @@ class WallClockTest {
         machine.sleep(25 * SECOND);
         assertPassed(26);
         assertAhead(0);
-        assertEquals(25, clock.reckoning().sleptNanos() / 1e9, TOLERANCE_SECONDS);
+        assertEquals(25, clock.offsets().sleptNanos() / 1e9, TOLERANCE_SECONDS);
     }
 
     @Test
     void countsASuspendThatABackwardStepHides() {
         machine.sleep(25 * SECOND);
         machine.set(-25 * SECOND);
-        clock.look();
+        clock.resync();
         assertPassed(25);
         assertAhead(-25);
     }
@@ -49,7 +49,7 @@ class WallClockTest {
         machine.pass(SECOND);
         assertPassed(2);
         assertAhead(3_600);
-        assertEquals(0, clock.reckoning().sleptNanos());
+        assertEquals(0, clock.offsets().sleptNanos());
     }
 
     @Test
@@ -61,7 +61,7 @@ class WallClockTest {
         assertEquals(5, (unsure.getAsLong() - first) / 1e9, TOLERANCE_SECONDS);
         other.set(-5 * SECOND);
         assertEquals(5, (unsure.getAsLong() - first) / 1e9, TOLERANCE_SECONDS);
-        assertEquals(-5, unsure.reckoning().wallAheadNanos() / 1e9, TOLERANCE_SECONDS);
+        assertEquals(-5, unsure.offsets().wallAheadNanos() / 1e9, TOLERANCE_SECONDS);
     }
 
     @Test
@@ -70,8 +70,8 @@ class WallClockTest {
         busy.read(SECOND);
         WallClock begun = new WallClock(busy);
         busy.read(0);
-        begun.look();
-        assertEquals(0, begun.reckoning().sleptNanos());
+        begun.resync();
+        assertEquals(0, begun.offsets().sleptNanos());
     }
 
     @Test
@@ -88,7 +88,7 @@ class WallClockTest {
             long now = clock.getAsLong();
             assertTrue(now >= last, "went back");
             assertEquals((machine.passedNanos() - beganPassed) / 1e9, (now - began) / 1e9, TOLERANCE_SECONDS);
-            long wall = now + clock.reckoning().wallAheadNanos();
+            long wall = now + clock.offsets().wallAheadNanos();
             assertEquals(machine.wallMillis() / 1e3, wall / 1e9, TOLERANCE_SECONDS);
             last = now;
         }
@@ -99,6 +99,6 @@ class WallClockTest {
     }
 
     private void assertAhead(double seconds) {
-        assertEquals(seconds, clock.reckoning().wallAheadNanos() / 1e9, TOLERANCE_SECONDS);
+        assertEquals(seconds, clock.offsets().wallAheadNanos() / 1e9, TOLERANCE_SECONDS);
     }
 }

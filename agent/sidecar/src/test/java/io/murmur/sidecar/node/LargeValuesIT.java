@@ -20,13 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Large values at an agent that has space for only a few. */
-class LongValuesIT {
+class LargeValuesIT {
     private static final int LENGTH = 10_000;
 
     @Test
     void overwrittenValuesAreSweptToMakeSpace() throws InterruptedException {
         try (Party swarm = new Party(Sockets.AUTO)) {
-            Node agent = swarm.join(new EphemeralStore(3 * LENGTH)); // the new value is stored before the old one is swept
+            Node agent =
+                    swarm.join(new EphemeralStore(3 * LENGTH)); // the new value is stored before the old one is swept
             write(agent, 0, 0);
             for (int fill = 1; fill < 20; fill++) {
                 Entry entry = written(write(agent, 1, fill));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log and exit code of agent processes that join and leave. */
-class EndIT {
+class ShutdownIT {
     private final Map<String, String> settings =
             Map.of("MURMUR_SECURITY_KEYS", Keyring.generate(new SecureRandom()), "MURMUR_API_ENABLED", "false");
 
@@ -32,14 +32,14 @@ class EndIT {
                         "ben met ada",
                         () -> ben.log().contains("INFO    this agent joined the swarm of ada at 127.0.0.1:" + seed));
                 ada.await(
-                        "ada logs that ben joined", () -> ada.log().matches("(?s).* INFO    ben at 127.0.0.1:\\d+ joined\n.*"));
+                        "ada logs that ben joined",
+                        () -> ada.log().matches("(?s).* INFO    ben at 127.0.0.1:\\d+ joined\n.*"));
                 ben.end();
                 assertEquals(0, ben.awaitEnd(), ben.log());
                 assertTrue(ben.log().contains("has left the swarm"), ben.log());
             }
             ada.await(
-                    "ada logs that ben left",
-                    () -> ada.log().matches("(?s).* INFO    ben at 127.0.0.1:\\d+ left\n.*"));
+                    "ada logs that ben left", () -> ada.log().matches("(?s).* INFO    ben at 127.0.0.1:\\d+ left\n.*"));
         }
     }
 }

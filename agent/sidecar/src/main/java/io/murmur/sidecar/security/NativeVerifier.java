@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * it costs a few megabytes and as much time as several thousand verifications save, so it is loaded in the background,
  * and only after that many. If it fails to load, Bouncy Castle remains in use.
  */
-final class NativeChecks {
-    private static final Logger LOG = System.getLogger(NativeChecks.class.getName());
+final class NativeVerifier {
+    private static final Logger LOG = System.getLogger(NativeVerifier.class.getName());
     private static final String PROVIDER = "com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider";
     /** The bytes that precede a raw key in its X.509 encoding (RFC 8410). */
     private static final byte[] PREFIX = HexFormat.of().parseHex("302a300506032b6570032100");
@@ -28,20 +28,20 @@ final class NativeChecks {
     private static final int LOAD_THRESHOLD = 8_192;
 
     private static final AtomicInteger VERIFICATIONS = new AtomicInteger();
-    private static volatile @Nullable NativeChecks loaded;
+    private static volatile @Nullable NativeVerifier loaded;
 
     private final Provider provider;
     private final KeyFactory keys;
 
-    private NativeChecks(Provider provider) throws GeneralSecurityException {
+    private NativeVerifier(Provider provider) throws GeneralSecurityException {
         this.provider = provider;
         this.keys = KeyFactory.getInstance("Ed25519");
     }
 
     /** Counts one verification. Returns null until the process has done enough of them and the library has loaded. */
-    static @Nullable NativeChecks ifWorthwhile() {
+    static @Nullable NativeVerifier ifWorthwhile() {
         if (loaded == null && VERIFICATIONS.incrementAndGet() == LOAD_THRESHOLD) {
-            Thread.ofPlatform().daemon().name("murmur-native").start(NativeChecks::load);
+            Thread.ofPlatform().daemon().name("murmur-native").start(NativeVerifier::load);
         }
         return loaded;
     }
@@ -52,7 +52,7 @@ final class NativeChecks {
             Provider found =
                     (Provider) Class.forName(PROVIDER).getField("INSTANCE").get(null);
             found.getClass().getMethod("assertHealthy").invoke(found);
-            loaded = new NativeChecks(found);
+            loaded = new NativeVerifier(found);
             return true;
         } catch (ReflectiveOperationException | GeneralSecurityException | LinkageError e) {
             LOG.log(Level.DEBUG, "verifying signatures without native code: {0}", e.toString());
@@ -60,7 +60,7 @@ final class NativeChecks {
         }
     }
 
-    /** Converts a raw public key for {@link #isBy}. Returns null if it is invalid. */
+    /** Converts a raw public key for {@link #verify}. Returns null if it is invalid. */
     @Nullable
     PublicKey key(byte[] key) {
         byte[] encoded = Arrays.copyOf(PREFIX, PREFIX.length + key.length);
@@ -73,7 +73,7 @@ final class NativeChecks {
     }
 
     /** Returns true if a signature is valid. False is not final: the caller must fall back to Bouncy Castle. */
-    boolean isBy(PublicKey key, byte[] signature, int at, int length, byte[] message) {
+    boolean verify(PublicKey key, byte[] signature, int at, int length, byte[] message) {
         try {
             Signature check = Signature.getInstance("Ed25519", provider);
             check.initVerify(key);

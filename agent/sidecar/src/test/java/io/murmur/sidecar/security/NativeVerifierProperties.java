@@ -18,13 +18,13 @@ import net.jqwik.api.lifecycle.BeforeContainer;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /** All agents reach the same verdict on a signature, whichever library verifies it. */
-class NativeChecksProperties {
+class NativeVerifierProperties {
     private final OwnerKey owner = OwnerKey.generate(new SecureRandom(), new Hasher());
     private final PublicKeys keys = new PublicKeys();
 
     @BeforeContainer
     static void load() {
-        assumeTrue(NativeChecks.load(), "there is no native code for this machine");
+        assumeTrue(NativeVerifier.load(), "there is no native code for this machine");
     }
 
     @Property(tries = 200)
@@ -32,7 +32,7 @@ class NativeChecksProperties {
         Hash subject = Hash.of(a, b, 0, 0);
         byte[] signature = owner.sign(subject).toArray();
         assertTrue(accepts(signature, subject));
-        assertTrue(keys.isBy(owner.publicKey(), signature, 0, bytes(subject)));
+        assertTrue(keys.verify(owner.publicKey(), signature, 0, bytes(subject)));
     }
 
     @Property(tries = 200)
@@ -41,7 +41,7 @@ class NativeChecksProperties {
         byte[] signature = owner.sign(subject).toArray();
         signature[bit / 8] ^= (byte) (1 << bit % 8);
         assertFalse(accepts(signature, subject));
-        assertFalse(keys.isBy(owner.publicKey(), signature, 0, bytes(subject)));
+        assertFalse(keys.verify(owner.publicKey(), signature, 0, bytes(subject)));
     }
 
     /**
@@ -55,13 +55,13 @@ class NativeChecksProperties {
         byte[] subject = bytes(Hash.of(message, 0, 0, 0));
         Ed25519.PublicPoint point = Ed25519.validatePublicKeyPartialExport(small, 0);
         boolean accepted = point != null && Ed25519.verify(signature, 0, point, subject, 0, subject.length);
-        assertEquals(accepted, keys.isBy(Bytes.of(small), signature, 0, subject));
+        assertEquals(accepted, keys.verify(Bytes.of(small), signature, 0, subject));
     }
 
     private boolean accepts(byte[] signature, Hash subject) {
-        NativeChecks checks = Objects.requireNonNull(NativeChecks.ifWorthwhile());
+        NativeVerifier checks = Objects.requireNonNull(NativeVerifier.ifWorthwhile());
         PublicKey key = Objects.requireNonNull(checks.key(owner.publicKey().toArray()));
-        return checks.isBy(key, signature, 0, signature.length, bytes(subject));
+        return checks.verify(key, signature, 0, signature.length, bytes(subject));
     }
 
     private static byte[] bytes(Hash subject) {

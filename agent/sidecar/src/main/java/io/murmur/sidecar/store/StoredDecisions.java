@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The agent's durable voting state. All of it is in memory, and only changes are written to the file, because it
  * includes thousands of closed questions.
  */
-final class DecisionMemory implements DecisionStore {
+final class StoredDecisions implements DecisionStore {
     /** Null if there is no disk. */
     private final @Nullable Runnable save;
 
@@ -35,16 +35,14 @@ final class DecisionMemory implements DecisionStore {
      * @param restored the records of the previous run
      * @param save requests a save and waits briefly for it
      */
-    DecisionMemory(Map<String, byte[]> restored, @Nullable Runnable save) {
+    StoredDecisions(Map<String, byte[]> restored, @Nullable Runnable save) {
         this.kept = new HashMap<>(restored);
         this.save = save;
     }
 
-    
-
     /** Returns a store without a disk. That is safe for an agent that gets a new identity on every start. */
-    static DecisionMemory forOneLife() {
-        return new DecisionMemory(Map.of(), null);
+    static StoredDecisions ephemeral() {
+        return new StoredDecisions(Map.of(), null);
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 
 /** A client that writes its own keys, and tracks the values that an agent may validly have for each. */
-final class Ledger {
+final class CheckedWriter {
     private static final String NOTHING = "";
     private static final int KEYS = 10;
 
@@ -35,7 +35,7 @@ final class Ledger {
     private final Random random;
     private int writes;
 
-    Ledger(String api, long seed) {
+    CheckedWriter(String api, long seed) {
         this.urlPrefix = api + "/v1/entries/" + Long.toHexString(seed) + "-";
         this.random = new Random(seed);
     }
@@ -43,11 +43,11 @@ final class Ledger {
     /**
      * Runs all writers concurrently. After {@code acks} acknowledgements, stops the agent, which ends the writers.
      */
-    static void write(List<Ledger> writers, int acks, Stopper stopper) throws Exception {
+    static void write(List<CheckedWriter> writers, int acks, Stopper stopper) throws Exception {
         Semaphore acknowledged = new Semaphore(0);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> writing = new ArrayList<>();
-            for (Ledger writer : writers) {
+            for (CheckedWriter writer : writers) {
                 writing.add(threads.submit(() -> writer.writeUntilItFails(acknowledged)));
             }
             acknowledged.acquire(acks);
@@ -90,7 +90,7 @@ final class Ledger {
     }
 
     /** Checks that the agent has, for every key, the last acknowledged value or the one that was in flight. */
-    static void compare(List<Ledger> writers) throws Exception {
+    static void compare(List<CheckedWriter> writers) throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Callable<Integer>> reading = writers.stream()
                     .map(writer -> (Callable<Integer>) writer::compare)

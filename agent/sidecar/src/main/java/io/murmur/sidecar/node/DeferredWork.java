@@ -5,7 +5,7 @@ import java.util.Queue;
 import java.util.function.LongSupplier;
 
 /** A FIFO queue of work that is deferred so that probes are handled first. Confined to the event loop. */
-final class WaitingWork {
+final class DeferredWork {
     /** About 5 MB of datagrams. Delayed responses slow the senders down long before this is reached. */
     private static final int CAPACITY = 4_096;
     /** How long deferred work may run before the event loop polls for probes. */
@@ -14,7 +14,7 @@ final class WaitingWork {
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private final LongSupplier nanos;
 
-    WaitingWork(LongSupplier nanos) {
+    DeferredWork(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
@@ -31,7 +31,7 @@ final class WaitingWork {
     }
 
     /** Runs queued work for one time slice. Returns whether any is left. */
-    boolean turn() {
+    boolean runSlice() {
         long end = nanos.getAsLong() + SLICE_NANOS;
         while (!queue.isEmpty() && nanos.getAsLong() - end < 0) {
             queue.remove().run();

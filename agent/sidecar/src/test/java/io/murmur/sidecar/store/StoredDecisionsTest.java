@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
-class DecisionMemoryTest {
+class StoredDecisionsTest {
     private static final Bytes ONE = Bytes.of(new byte[] {1});
     private static final Bytes TWO = Bytes.of(new byte[] {2, 2});
 
@@ -26,12 +26,12 @@ class DecisionMemoryTest {
 
     @AfterEach
     void repairDisk() {
-        FaultyDisk.become(Fault.NONE);
+        FaultyDisk.inject(Fault.NONE);
     }
 
     private DiskStore open() throws StoreException {
         DiskStore store = FaultyDisk.store(directory, new Troubles());
-        store.follow(() -> Memories.of(Memories.EMPTY, 0));
+        store.track(() -> SavedStates.of(SavedStates.EMPTY, 0));
         return store;
     }
 
@@ -59,7 +59,7 @@ class DecisionMemoryTest {
 
     @Test
     void aRetryDoesNotWaitForLaterChanges() {
-        DecisionMemory memory = new DecisionMemory(Map.of(), () -> {});
+        StoredDecisions memory = new StoredDecisions(Map.of(), () -> {});
         assertFalse(memory.keep(Map.of("ballot/1", ONE)));
         try (MVStore file = MVStore.open(null)) {
             memory.write(file.openMap("decisions"), true);
@@ -93,10 +93,10 @@ class DecisionMemoryTest {
         try (DiskStore store = open()) {
             DecisionStore decisions = store.decisions();
             keep(store, Map.of("state", ONE));
-            FaultyDisk.become(Fault.FULL);
+            FaultyDisk.inject(Fault.FULL);
             assertFalse(decisions.keep(Map.of("state", TWO)));
             assertFalse(decisions.keep(Map.of("state", TWO)));
-            FaultyDisk.become(Fault.NONE);
+            FaultyDisk.inject(Fault.NONE);
             store.saved().join();
             assertTrue(decisions.keep(Map.of("state", TWO)));
         }

@@ -5,8 +5,8 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 
 /** Derives an agent's name. */
-final class Names {
-    private Names() {}
+final class AgentName {
+    private AgentName() {}
 
     /** Returns the configured name, or else the host name, truncated to {@code bytesMax} bytes of UTF-8. */
     static String of(String configured, int bytesMax) {

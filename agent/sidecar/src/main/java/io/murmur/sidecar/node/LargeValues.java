@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * Writes and reads large values, which are not gossiped with their keys. A value is stored before the entry that refers
  * to it is written, and fetched on first read. When space runs out, unreferenced values are swept.
  */
-final class LongValues {
+final class LargeValues {
     private final ContentStore contents;
     private final ContentRequests requests;
     private final Supplier<View> view;
 
-    LongValues(ContentStore contents, ContentRequests requests, Supplier<View> view) {
+    LargeValues(ContentStore contents, ContentRequests requests, Supplier<View> view) {
         this.contents = contents;
         this.requests = requests;
         this.view = view;
@@ -36,9 +36,9 @@ final class LongValues {
         Hash content = new Hasher().value(value, 0, value.length);
         Bytes bytes = Bytes.copyOf(value, 0, value.length);
         contents.claim(content);
-        if (!contents.keep(content, bytes)) {
+        if (!contents.put(content, bytes)) {
             sweep();
-            if (!contents.keep(content, bytes)) {
+            if (!contents.put(content, bytes)) {
                 contents.release(content);
                 return CompletableFuture.completedFuture(new Outcome.Refused(Refusal.FULL));
             }
@@ -53,7 +53,8 @@ final class LongValues {
      * @param length the value's length in bytes
      * @param startFetch starts a fetch from other agents; completes with false if there is none to fetch from
      */
-    CompletableFuture<@Nullable Bytes> read(Hash content, long length, Supplier<CompletableFuture<Boolean>> startFetch) {
+    CompletableFuture<@Nullable Bytes> read(
+            Hash content, long length, Supplier<CompletableFuture<Boolean>> startFetch) {
         Bytes stored = contents.get(content);
         if (stored != null) {
             return CompletableFuture.completedFuture(stored);
@@ -63,7 +64,8 @@ final class LongValues {
         }
         contents.claim(content);
         CompletableFuture<Boolean> delivered = requests.await(content);
-        return startFetch.get()
+        return startFetch
+                .get()
                 .thenCompose(started ->
                         started && contents.get(content) == null ? delivered : CompletableFuture.completedFuture(false))
                 .<@Nullable Bytes>thenApply(arrived -> contents.get(content))

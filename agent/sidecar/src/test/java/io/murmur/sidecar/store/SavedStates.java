@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** States for tests of the store. */
-final class Memories {
+final class SavedStates {
     static final State EMPTY = State.empty(Limits.DEFAULT);
 
-    private Memories() {}
+    private SavedStates() {}
 
     static SavedState of(State state, long lastVersion) {
         return new SavedState(state, EMPTY, Roster.empty(), List.of(), lastVersion);
