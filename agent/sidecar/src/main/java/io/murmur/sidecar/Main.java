@@ -3,13 +3,13 @@ package io.murmur.sidecar;
 import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.log.LastingLog;
 
-/** Starts the program. */
+/** The entry point of {@code murmur}. */
 public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
         System.setProperty(LastingLog.PROPERTY, LastingLog.class.getName());
-        // The launcher reads this variable, and the container image has no shell to run the launcher.
+        // Only the launcher reads this variable, and the container image has no shell to run it.
         if (Boolean.getBoolean("murmur.image") && System.getenv("MURMUR_JAVA_OPTS") != null) {
             System.err.println("murmur: MURMUR_JAVA_OPTS has no effect in this image; set JDK_JAVA_OPTIONS instead");
         }

@@ -1,4 +1,4 @@
-/** The host for deployed agents. It has the sockets, disks, clocks and keys around the kernels, and makes no decision of the protocol. */
+/** The deployed agent: sockets, disks, clocks and keys around the protocol kernels. It makes no protocol decisions. */
 @NullMarked
 package io.murmur.sidecar;
 

@@ -8,17 +8,14 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "completion",
-        description = {
-            "Print a script by which bash and zsh complete the commands of murmur.",
-            "Use it in a shell by: source <(murmur completion)"
-        })
+        description = {"Print a completion script for bash and zsh.", "Load it with: source <(murmur completion)"})
 final class CompletionCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     @Override
     public void run() {
-        CommandLine murmur = Murmur.whole();
+        CommandLine murmur = Murmur.withAllCommands();
         spec.commandLine().getOut().print(AutoComplete.bash(murmur.getCommandName(), murmur));
         spec.commandLine().getOut().flush();
     }

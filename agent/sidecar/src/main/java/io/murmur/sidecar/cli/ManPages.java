@@ -14,25 +14,26 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Writes the manual pages of all commands, as {@code man} shows them. A package brings them along. */
+/** Generates the man pages that the packages install. */
 public final class ManPages {
     private ManPages() {}
 
-    /** Writes all pages into the folder that is the only argument. */
+    /** Writes all pages into the directory given as the only argument. */
     public static void main(String... arguments) throws IOException {
         write(Path.of(arguments[0]));
     }
 
     /** Writes {@code murmur.1}, and a page such as {@code murmur-agent.1} for each command. */
-    static void write(Path folder) throws IOException {
-        Files.createDirectories(folder);
-        for (CommandSpec command : below(Murmur.whole().getCommandSpec()).toList()) {
-            Files.writeString(folder.resolve(name(command) + ".1"), page(command));
+    static void write(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        for (CommandSpec command :
+                withDescendants(Murmur.withAllCommands().getCommandSpec()).toList()) {
+            Files.writeString(directory.resolve(name(command) + ".1"), page(command));
         }
     }
 
-    private static Stream<CommandSpec> below(CommandSpec spec) {
-        return Stream.concat(Stream.of(spec), subcommands(spec).stream().flatMap(ManPages::below));
+    private static Stream<CommandSpec> withDescendants(CommandSpec spec) {
+        return Stream.concat(Stream.of(spec), subcommands(spec).stream().flatMap(ManPages::withDescendants));
     }
 
     private static List<CommandSpec> subcommands(CommandSpec spec) {
@@ -47,13 +48,16 @@ public final class ManPages {
     }
 
     private static String page(CommandSpec command) {
-        String[] words = command.usageMessage().description();
+        String[] description = command.usageMessage().description();
         StringBuilder page = new StringBuilder();
         page.append(".TH \"%s\" 1 \"\" \"murmur %s\"\n"
                 .formatted(name(command).toUpperCase(Locale.ROOT), escaped(Build.VERSION)));
-        section(page, "NAME", escaped(name(command)) + " \\- " + escaped(words.length == 0 ? "" : words[0]));
+        section(
+                page,
+                "NAME",
+                escaped(name(command)) + " \\- " + escaped(description.length == 0 ? "" : description[0]));
         section(page, "SYNOPSIS", ".B " + escaped(command.qualifiedName()) + "\n" + escaped(synopsis(command)));
-        section(page, "DESCRIPTION", lines(words));
+        section(page, "DESCRIPTION", lines(description));
         terms(page, "OPERANDS", command.positionalParameters().stream().map(ManPages::term));
         terms(
                 page,
@@ -63,13 +67,17 @@ public final class ManPages {
                 page,
                 "COMMANDS",
                 subcommands(command).stream()
-                        .map(below -> term(below.name(), below.usageMessage().description())));
+                        .map(child -> term(child.name(), child.usageMessage().description())));
         terms(
                 page,
                 "EXIT STATUS",
                 command.root().usageMessage().exitCodeList().entrySet().stream()
                         .map(code -> term(code.getKey(), code.getValue())));
-        section(page, "NOTES", lines(command.usageMessage().footer()));
+        boolean examples = command.usageMessage().footerHeading().contains("Examples");
+        section(
+                page,
+                examples ? "EXAMPLES" : "NOTES",
+                lines(command.usageMessage().footer()));
         return page.toString();
     }
 
@@ -98,15 +106,15 @@ public final class ManPages {
         return term(name, argument.description());
     }
 
-    private static String term(String name, String... words) {
-        return ".TP\n.B " + escaped(name) + "\n" + lines(words) + "\n";
+    private static String term(String name, String... description) {
+        return ".TP\n.B " + escaped(name) + "\n" + lines(description) + "\n";
     }
 
-    private static String lines(String... words) {
-        return Arrays.stream(words).map(ManPages::escaped).collect(Collectors.joining("\n"));
+    private static String lines(String... description) {
+        return Arrays.stream(description).map(ManPages::escaped).collect(Collectors.joining("\n"));
     }
 
-    /** Escapes what roff would take for its own: backslashes, hyphens, and a dot or an apostrophe that begins a line. */
+    /** Escapes roff syntax: backslashes, hyphens, and a leading dot or apostrophe. */
     private static String escaped(String text) {
         String plain = text.replace("%n", "\n").replace("\\", "\\e").replace("-", "\\-");
         return plain.startsWith(".") || plain.startsWith("'") ? "\\&" + plain : plain;

@@ -65,23 +65,30 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** The command {@code murmur}, with all others below it. */
+/** The root command. To add a command, list it in {@link #COMMANDS} and in the launcher's usage text. */
 @Command(
         name = "murmur",
-        description = "Gossip beside every workload.",
+        description = {
+            "Service discovery, shared state, locks and voting without a central server.",
+            "Murmur runs a small agent beside each of your processes. The agents gossip to detect failures, replicate state and elect leaders."
+        },
+        descriptionHeading = "%n",
+        parameterListHeading = "%nArguments:%n",
+        optionListHeading = "%nOptions:%n",
+        commandListHeading = "%nCommands:%n",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = Murmur.Version.class,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:done",
-            "1:the answer is no, or the agent refuses",
-            "2:the command or the configuration is wrong",
-            "3:no agent answers",
+            "0:success",
+            "1:the result is negative, or the agent rejected the request",
+            "2:invalid arguments or configuration",
+            "3:the agent is unreachable, or the ledger has no quorum",
             "4:the output could not be written"
         })
 public final class Murmur implements Runnable {
-    /** In the order of the help. */
+    /** In the order of the help and the manual. */
     private static final List<Class<?>> COMMANDS = List.of(
             AgentCommand.class,
             MembersCommand.class,
@@ -130,32 +137,32 @@ public final class Murmur implements Runnable {
 
     private Murmur() {}
 
-    /** Returns this program with all its commands. */
-    static CommandLine whole() {
+    /** Returns the root command with all subcommands. */
+    static CommandLine withAllCommands() {
         CommandLine line = new CommandLine(new Murmur());
         COMMANDS.forEach(command -> line.addSubcommand(name(command), command));
         return line;
     }
 
     /**
-     * Returns this program with what a command line needs of it. To describe all commands takes longer than to run one, so where
-     * the first word names a command there is no other.
+     * Returns the root command with only the subcommand that the arguments name, or with all if they name none.
+     * Building the model of every command takes longer than running one.
      */
-    private static CommandLine line(String... arguments) {
+    private static CommandLine commandLineFor(String... arguments) {
         for (Class<?> command : COMMANDS) {
             if (arguments.length > 0 && name(command).equals(arguments[0])) {
                 return new CommandLine(new Murmur()).addSubcommand(arguments[0], command);
             }
         }
-        return whole();
+        return withAllCommands();
     }
 
-    /** Returns what a command is called: the name of its class says it, without a look at its annotations. */
+    /** Derives a command's name from its class name, which is faster than reading its annotations. */
     static String name(Class<?> command) {
         return command.getSimpleName().replace("Command", "").toLowerCase(Locale.ROOT);
     }
 
-    /** Runs the command line of this process and returns its exit code. */
+    /** Runs this process's command line and returns the exit code. */
     public static int run(String... arguments) {
         Output err = Output.to(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
         Optional<String> undecoded = ProcessText.undecoded(arguments, System.getenv());
@@ -165,15 +172,15 @@ public final class Murmur implements Runnable {
         return run(Output.standard(), err, true, arguments);
     }
 
-    /** Runs a command line with its own output. */
+    /** Runs a command line with the given output streams and returns the exit code. */
     public static int run(PrintWriter out, PrintWriter err, String... arguments) {
         return run(out instanceof Output output ? output : Output.to(out), Output.to(err), false, arguments);
     }
 
     private static int run(Output out, Output err, boolean ownsProcess, String[] arguments) {
         try {
-            Integer done = new DailyCommands(out, err).run(arguments);
-            return done != null ? done : parseAndRun(out, err, ownsProcess, arguments);
+            Integer code = new FastPath(out, err).run(arguments);
+            return code != null ? code : parseAndRun(out, err, ownsProcess, arguments);
         } catch (Failure failure) {
             return failed(err, failure);
         } catch (OutputException e) {
@@ -187,10 +194,10 @@ public final class Murmur implements Runnable {
     }
 
     private static int parseAndRun(Output out, Output err, boolean ownsProcess, String[] arguments) {
-        return line(arguments)
+        return commandLineFor(arguments)
                 .setOut(out)
                 .setErr(err)
-                .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF)) // the output would escape the colours
+                .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF)) // Output would escape the colour codes
                 .setExpandAtFiles(false)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionStrategy(parsed -> {
@@ -210,8 +217,7 @@ public final class Murmur implements Runnable {
                     case JsonException e ->
                         failed(
                                 err,
-                                new Failure(
-                                        Failure.NO, "the response is not that of a Murmur agent: " + e.getMessage()));
+                                new Failure(Failure.NO, "the response is not from a Murmur agent: " + e.getMessage()));
                     case OutputException e -> unwritable(err, e);
                     default -> throw exception;
                 })
@@ -239,10 +245,10 @@ public final class Murmur implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Say what to do.");
+        throw new ParameterException(spec.commandLine(), "Missing command.");
     }
 
-    /** Returns the version of this build. */
+    /** Reports the version of this build. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {

@@ -1,7 +1,8 @@
 /**
- * The command line. {@link io.murmur.sidecar.cli.admin.AgentCommand} runs an agent. The other commands call the API of a running
- * agent through {@link io.murmur.sidecar.cli.base.Client}, and print tables for people or JSON for programs. The exit code is 0 for
- * success, 1 if the answer is no, 2 for a wrong use, and 3 if no agent answers.
+ * The command line. {@link io.murmur.sidecar.cli.Murmur} lists the commands, which have one package for each feature.
+ * {@link io.murmur.sidecar.cli.admin.AgentCommand} runs an agent. Most others extend
+ * {@link io.murmur.sidecar.cli.base.ApiCommand}, call a running agent's API, and print text or JSON.
+ * {@link io.murmur.sidecar.cli.base.Failure} defines the exit codes.
  */
 @NullMarked
 package io.murmur.sidecar.cli;

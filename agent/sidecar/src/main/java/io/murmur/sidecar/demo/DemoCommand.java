@@ -17,12 +17,10 @@ import io.murmur.sidecar.store.EphemeralStore;
 import io.murmur.sidecar.transport.Addresses;
 import io.murmur.sidecar.transport.EventLoops;
 import io.netty.channel.EventLoopGroup;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -35,35 +33,42 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Runs five agents in this process, with real sockets. They do all that a deployed agent does, but have no disk and no API. */
+/** Runs five agents in this process, over real sockets. They differ from deployed agents only in having no disk and no API. */
 @Command(
         name = "demo",
         subcommands = ExchangeCommand.class,
-        description = "Run five real agents on loopback: a write spreads, one dies, a value is proved to a stranger.")
+        description = {
+            "Run a swarm of five agents on this machine.",
+            "Shows membership, gossip, failure detection and a Merkle proof."
+        })
 public final class DemoCommand implements Callable<Integer> {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo", "dan", "eve");
     private static final int VICTIM = 3;
     private static final String KEY = "greeting";
-    private static final long PATIENCE_SECONDS = 20;
+    private static final String VALUE = "hello, swarm";
+    private static final long TIMEOUT_SECONDS = 20;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     private final List<Node> nodes = new ArrayList<>();
-    private final List<Sighting> sightings = new ArrayList<>();
+    private final List<DemoObserver> observers = new ArrayList<>();
 
     @Override
     public Integer call() throws InterruptedException {
         EventLoopGroup loops = EventLoops.of(Config.DEFAULT.transport().sockets(), NAMES.size(), "murmur-demo");
         try {
-            gather(loops);
-            spread();
-            bury();
+            join(loops);
+            write();
+            crash();
             prove();
-            say("", "Done: all of it happened, over UDP on this machine.");
+            print("Done: five real agents, over UDP on loopback.");
             return 0;
-        } catch (ExecutionException | TimeoutException e) {
-            say("FAILED", "it did not happen within " + PATIENCE_SECONDS + " s");
+        } catch (TimeoutException e) {
+            print("FAILED: timed out after " + TIMEOUT_SECONDS + " s");
+            return 1;
+        } catch (ExecutionException e) {
+            print("FAILED: " + e.getMessage());
             return 1;
         } finally {
             nodes.forEach(Node::close);
@@ -71,22 +76,19 @@ public final class DemoCommand implements Callable<Integer> {
         }
     }
 
-    private void gather(EventLoopGroup loops) throws InterruptedException, ExecutionException, TimeoutException {
-        say("1", "Five agents start, each knows only the first one's address.");
+    private void join(EventLoopGroup loops) throws InterruptedException, ExecutionException, TimeoutException {
+        print("1. Five agents start, and join through one seed.");
         Keyring keyring = Keyring.of("demo", List.of(Keyring.generate(new SecureRandom())));
+        long lastStart = 0;
         for (String name : NAMES) {
-            Sighting sighting = new Sighting(NAMES.size());
+            DemoObserver observer = new DemoObserver(NAMES.size());
             EphemeralStore store =
                     new EphemeralStore(Config.DEFAULT.limits().contents().bytes());
-            Node node = Node.start(config(name), keyring, store, loops.next(), List.of(sighting), new Troubles());
-            nodes.add(node);
-            sightings.add(sighting);
-            row(
-                    name,
-                    Addresses.text(node.self().address()) + "  id "
-                            + HexFormat.of().toHexDigits(node.self().id()));
+            lastStart = System.nanoTime();
+            nodes.add(Node.start(config(name), keyring, store, loops.next(), List.of(observer), new Troubles()));
+            observers.add(observer);
         }
-        tell(System.nanoTime(), Sighting::complete, "knows all five");
+        print("   Membership converges in " + awaitAll(lastStart, DemoObserver::allMembers) + ".");
     }
 
     private Config config(String name) {
@@ -99,76 +101,65 @@ public final class DemoCommand implements Callable<Integer> {
         return base.with(agent);
     }
 
-    private void spread() throws InterruptedException, ExecutionException, TimeoutException {
-        say("2", NAMES.getFirst() + " writes " + KEY + " = \"hello, swarm\".");
+    private void write() throws InterruptedException, ExecutionException, TimeoutException {
+        print("2. " + NAMES.getFirst() + " writes " + KEY + " = \"" + VALUE + "\".");
         long start = System.nanoTime();
-        Outcome outcome = nodes.getFirst()
-                .put(bytes(KEY), bytes("hello, swarm"), Scope.SWARM)
-                .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        Outcome outcome =
+                nodes.getFirst().put(bytes(KEY), bytes(VALUE), Scope.SWARM).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (!(outcome instanceof Outcome.Written)) {
-            throw new ExecutionException(new IllegalStateException("the write was refused: " + outcome));
+            throw new ExecutionException("the write was rejected: " + outcome, null);
         }
-        tell(start, sighting -> sighting.entry(KEY), "holds it");
+        print("   Gossip delivers it to all five in " + awaitAll(start, observer -> observer.entry(KEY)) + ".");
     }
 
-    private void bury() throws InterruptedException, ExecutionException, TimeoutException {
-        say("3", NAMES.get(VICTIM) + " is killed: its socket closes, nobody is told.");
+    private void crash() throws InterruptedException, ExecutionException, TimeoutException {
+        print("3. " + NAMES.get(VICTIM) + " crashes.");
         Node victim = nodes.get(VICTIM);
         long start = System.nanoTime();
         victim.kill();
         long id = victim.self().id();
-        tell(start, sighting -> sighting.death(id), "declares " + NAMES.get(VICTIM) + " dead");
+        String elapsed = awaitAll(start, observer -> observer.death(id));
+        print("   Like the others, eve       declares dan dead within " + elapsed + ".");
     }
 
     private void prove() throws ExecutionException {
-        Node prover = nodes.getLast();
-        State state = prover.view().state();
+        State state = nodes.getLast().view().state();
         Hash key = Scope.SWARM.place(bytes(KEY), new Hasher());
         Proof proof = state.prove(key, new Hasher());
         Entry entry = state.get(key);
         if (entry == null) {
-            throw new ExecutionException(new IllegalStateException("the entry is gone"));
+            throw new ExecutionException("the entry is missing", null);
         }
-        say(
-                "4",
-                "A stranger who knows only the root " + state.root().hex().substring(0, 16) + "… asks "
-                        + NAMES.getLast() + " for a proof.");
         byte[] proofBytes = new byte[proof.encodedLength()];
         proof.encode(proofBytes, 0);
         byte[] entryBytes = new byte[entry.encodedLength()];
         entry.encode(entryBytes, 0);
+        print("4. " + NAMES.getLast() + " proves the value to a client that knows only the Merkle root.");
         ProofCheck.Finding finding =
                 ProofCheck.check(Scope.SWARM, KEY, base64(proofBytes), base64(entryBytes), state.root());
-        row("proof", proofBytes.length + " bytes, entry " + entryBytes.length + " bytes");
-        row("stranger", finding.words());
         if (!finding.holds()) {
-            throw new ExecutionException(new IllegalStateException(finding.words()));
+            throw new ExecutionException(finding.words(), null);
         }
+        print("   Proof " + finding.words() + ".");
     }
 
-    /** Waits until all live agents have seen something, and prints how long each one took. */
-    private void tell(long startNanos, Function<Sighting, CompletableFuture<Long>> what, String words)
+    /** Waits until every running agent has observed an event, and returns how long the slowest took. */
+    private String awaitAll(long startNanos, Function<DemoObserver, CompletableFuture<Long>> event)
             throws InterruptedException, ExecutionException, TimeoutException {
-        for (int i = 0; i < NAMES.size(); i++) {
+        long slowestNanos = 0;
+        for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i).running()) {
-                long seen = what.apply(sightings.get(i)).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-                double millis = Math.max(0, seen - startNanos) / 1e6;
-                row(NAMES.get(i), String.format(Locale.ROOT, "%s after %,.1f ms", words, millis));
+                long observed = event.apply(observers.get(i)).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                slowestNanos = Math.max(slowestNanos, observed - startNanos);
             }
         }
+        return slowestNanos < 1e9
+                ? String.format(Locale.ROOT, "%.0f ms", Math.ceil(slowestNanos / 1e6))
+                : String.format(Locale.ROOT, "%.1f s", slowestNanos / 1e9);
     }
 
-    private void say(String step, String words) {
-        out().println();
-        out().println(step.isEmpty() ? words : step + "  " + words);
-    }
-
-    private void row(String name, String words) {
-        out().println("   " + name + " ".repeat(Math.max(1, 10 - name.length())) + words);
-    }
-
-    private PrintWriter out() {
-        return spec.commandLine().getOut();
+    private void print(String line) {
+        spec.commandLine().getOut().println(line);
     }
 
     private static byte[] bytes(String text) {

@@ -32,65 +32,66 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** Nine agents in this process, in three zones, with a ledger of three shards in a temporary folder. */
+/** Nine agents in three zones, running in this process, with a three-shard ledger in a temporary directory. */
 final class ExchangeAgents implements AutoCloseable {
     static final List<String> NAMES = List.of("ada", "ben", "cleo", "dan", "eve", "finn", "gus", "hana", "ivo");
     static final int SHARDS = 3;
 
     private final Keyring keyring = Keyring.of("demo", List.of(Keyring.generate(new SecureRandom())));
     private final Map<String, Sidecar> running = new ConcurrentHashMap<>();
-    private final List<String> places = freePlaces();
-    private final Path folder = Files.createTempDirectory("murmur-exchange");
+    private final List<String> addresses = freeAddresses();
+    private final Path directory = Files.createTempDirectory("murmur-exchange");
     private boolean closed;
 
     ExchangeAgents() throws IOException {}
 
-    /** Finds a port for each agent, which serves its gossip by UDP and its ledger by TCP. */
-    private static List<String> freePlaces() throws IOException {
-        Set<String> places = new LinkedHashSet<>();
-        while (places.size() < NAMES.size()) {
+    /** Finds a port for each agent, used for both gossip (UDP) and the ledger (TCP). */
+    private static List<String> freeAddresses() throws IOException {
+        Set<String> addresses = new LinkedHashSet<>();
+        while (addresses.size() < NAMES.size()) {
             try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-                places.add("127.0.0.1:" + socket.getLocalPort());
+                addresses.add("127.0.0.1:" + socket.getLocalPort());
             }
         }
-        return List.copyOf(places);
+        return List.copyOf(addresses);
     }
 
-    /** Starts an agent, with what its disk holds. */
+    /** Starts an agent, or restarts it from its data directory. */
     synchronized void start(String name) throws IOException, InterruptedException {
         if (closed) {
             return;
         }
         int number = NAMES.indexOf(name);
-        String place = places.get(number);
-        String yaml = """
+        String address = addresses.get(number);
+        String yaml =
+                """
                 agent: {name: %s, zone: zone-%s, bind: "%s", join: ["%s", "%s"]}
                 api: {enabled: false}
                 ledger: {bind: "%s", founders: %s, shards: %s}
-                """.formatted(name, number % 3, place, places.get(0), places.get(1), place, NAMES, SHARDS);
+                """.formatted(name, number % 3, address, addresses.get(0), addresses.get(1), address, NAMES, SHARDS);
         try {
             Config config = ConfigReader.read(
                     "demo",
                     yaml,
                     Map.of(
                             ConfigReader.variable("store.dataDir"),
-                            folder.resolve(name).toString()));
+                            directory.resolve(name).toString()));
             running.put(name, Sidecar.start(config, keyring, "demo", List.of()));
         } catch (ConfigException | StoreException | IllegalArgumentException e) {
-            throw new IOException(name + " does not start: " + e.getMessage(), e);
+            throw new IOException(name + " failed to start: " + e.getMessage(), e);
         }
     }
 
-    /** Waits until the ledger is founded and every shard answers. */
+    /** Waits until the ledger is founded and every shard responds. */
     void awaitLeaders() throws InterruptedException, ExecutionException {
-        long end = System.nanoTime() + LedgerLimits.DEADLINE_MAX.toNanos();
-        while (ledger().status().ledger().isEmpty() && System.nanoTime() - end < 0) {
+        long deadline = System.nanoTime() + LedgerLimits.DEADLINE_MAX.toNanos();
+        while (ledger().status().ledger().isEmpty() && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
         }
         ledger().within(LedgerLimits.DEADLINE_MAX).list("", "", 1).get();
     }
 
-    /** Stops an agent without a word to the others. */
+    /** Stops an agent without notifying the others. */
     synchronized void stop(String name) {
         Sidecar agent = running.remove(name);
         if (agent != null) {
@@ -98,7 +99,7 @@ final class ExchangeAgents implements AutoCloseable {
         }
     }
 
-    /** Returns the name of the agent that leads a shard now. */
+    /** Returns the name of a shard's current leader. */
     Optional<String> leader(int shard) {
         return running.values().stream()
                 .flatMap(agent -> ledger(agent).status().shards().stream())
@@ -107,14 +108,14 @@ final class ExchangeAgents implements AutoCloseable {
                 .findAny();
     }
 
-    /** Returns the ledger at one of the running agents. */
+    /** Returns the ledger through any running agent. */
     Ledger ledger() {
         return NAMES.stream()
                 .map(running::get)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .map(ExchangeAgents::ledger)
-                .orElseThrow(() -> new LedgerException(LedgerException.Reason.UNAVAILABLE, "no agent runs"));
+                .orElseThrow(() -> new LedgerException(LedgerException.Reason.UNAVAILABLE, "no agent is running"));
     }
 
     private static Ledger ledger(Sidecar agent) {
@@ -131,7 +132,7 @@ final class ExchangeAgents implements AutoCloseable {
             running.values().forEach(agent -> threads.execute(agent::close));
         }
         running.clear();
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

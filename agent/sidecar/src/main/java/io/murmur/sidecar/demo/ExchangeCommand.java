@@ -22,11 +22,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Trades on the ledger's example state machine while leaders are stopped, then audits the books. */
+/** Trades on the ledger's example state machine while shard leaders are stopped in turn, then audits the books. */
 @Command(
         name = "exchange",
-        description =
-                "Trade 15 symbols on a ledger of nine agents while its leaders are stopped, then audit the books.")
+        description = {
+            "Run a stock exchange on a ledger of nine agents while its leaders fail.",
+            "Trades 15 symbols, stops the shard leaders in turn, then audits the books."
+        })
 final class ExchangeCommand implements Callable<Integer> {
     private static final int TURN_SECONDS = 3;
 
@@ -36,16 +38,13 @@ final class ExchangeCommand implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "N", description = "How long to trade (default: 20).")
     private int seconds = 20;
 
-    @Option(
-            names = "--rate",
-            paramLabel = "N",
-            description = "Orders a second, for all shards together (default: 600).")
+    @Option(names = "--rate", paramLabel = "N", description = "Orders per second, across all shards (default: 600).")
     private int rate = 600;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Chooses the orders (default: 1).")
+    @Option(names = "--seed", paramLabel = "N", description = "The random seed for the orders (default: 1).")
     private long seed = 1;
 
-    @Option(names = "--calm", description = "Stop no agent.")
+    @Option(names = "--calm", description = "Do not stop any agent.")
     private boolean calm;
 
     @Override
@@ -57,43 +56,43 @@ final class ExchangeCommand implements Callable<Integer> {
                         spec.commandLine().getErr(), new Config.Log(Config.LogFormat.PLAIN, Config.LogLevel.ERROR));
                 ExchangeAgents agents = new ExchangeAgents()) {
             Runtime.getRuntime().addShutdownHook(new Thread(agents::close));
-            found(agents);
+            bootstrap(agents);
             TradingFloor floor = new TradingFloor(steps -> agents.ledger().transact(steps), seed);
             trade(agents, floor);
             return audit(floor);
         } catch (IOException | ExecutionException | CompletionException e) {
-            say("\nFAILED  " + e.getMessage());
+            print("FAILED: " + e.getMessage());
             return 1;
         }
     }
 
-    private void found(ExchangeAgents agents) throws IOException, InterruptedException, ExecutionException {
-        say("\n1  Nine agents in three zones find each other by gossip, and found a ledger.");
+    private void bootstrap(ExchangeAgents agents) throws IOException, InterruptedException, ExecutionException {
+        print("1. Nine agents in three zones discover each other and bootstrap a ledger.");
         for (String name : ExchangeAgents.NAMES) {
             agents.start(name);
         }
         agents.awaitLeaders();
         for (LedgerStatus.OfShard shard : agents.ledger().status().shards()) {
-            say("   shard " + shard.shard() + "   " + String.join(", ", shard.members()));
+            print("   shard " + shard.shard() + "   " + String.join(", ", shard.members()));
         }
     }
 
     private void trade(ExchangeAgents agents, TradingFloor floor)
             throws IOException, InterruptedException, ExecutionException {
-        say("\n2  Traders send " + rate + " orders a second. Some trade in two books at once, or in neither.");
-        long began = System.nanoTime();
+        print("2. Traders send " + rate + " orders a second. Some span two order books atomically.");
+        long startNanos = System.nanoTime();
         FutureTask<Boolean> trading = new FutureTask<>(() -> {
             floor.trade(rate, Duration.ofSeconds(seconds));
             return true;
         });
         Thread.ofPlatform().daemon().name("murmur-traders").start(trading);
         Optional<String> stopped = Optional.empty();
-        for (int turn = 0; !endsSoon(trading); turn++) {
+        for (int turn = 0; !finishesWithinTurn(trading); turn++) {
             int shard = turn / 2 % ExchangeAgents.SHARDS;
-            String news = "";
+            String event = "";
             if (stopped.isPresent()) {
                 agents.start(stopped.get());
-                news = stopped.get() + " is back"
+                event = stopped.get() + " has restarted"
                         + agents.leader(shard)
                                 .map(name -> ", and " + name + " leads")
                                 .orElse("");
@@ -101,19 +100,19 @@ final class ExchangeCommand implements Callable<Integer> {
             } else if (!calm && turn % 2 == 0) {
                 stopped = agents.leader(shard);
                 stopped.ifPresent(agents::stop);
-                news = stopped.map(name -> name + ", the leader of shard " + shard + ", is stopped")
+                event = stopped.map(name -> name + ", the leader of shard " + shard + ", is stopped")
                         .orElse("");
             }
-            say(String.format(
+            print(String.format(
                     Locale.ROOT,
                     "   %3.0f s %,9d orders   %s",
-                    (System.nanoTime() - began) / 1e9,
+                    (System.nanoTime() - startNanos) / 1e9,
                     floor.orders(),
-                    news));
+                    event));
         }
     }
 
-    private static boolean endsSoon(Future<?> trading) throws InterruptedException, ExecutionException {
+    private static boolean finishesWithinTurn(Future<?> trading) throws InterruptedException, ExecutionException {
         try {
             trading.get(TURN_SECONDS, TimeUnit.SECONDS);
             return true;
@@ -123,23 +122,23 @@ final class ExchangeCommand implements Callable<Integer> {
     }
 
     private int audit(TradingFloor floor) {
-        say("\n3  The books are compared with what the traders were told.");
+        print("3. An audit compares the books with the responses that the traders received.");
         ExchangeAudit audit = floor.audit();
-        say(String.format(
+        print(String.format(
                 Locale.ROOT,
                 "   %,d orders, %,d fills, %,d trades across books",
                 audit.orders(),
                 audit.fills(),
                 audit.swaps()));
-        audit.faults().forEach(fault -> say("   " + fault));
-        say(
+        audit.faults().forEach(fault -> print("   " + fault));
+        print(
                 audit.faults().isEmpty()
-                        ? "\nDone: the books balance, and no order was lost or doubled."
-                        : "\nFAILED  the books are wrong");
+                        ? "Done: the books balance, and no order was lost or duplicated."
+                        : "FAILED: the books do not balance");
         return audit.faults().isEmpty() ? 0 : 1;
     }
 
-    private void say(String line) {
-        line.stripTrailing().lines().forEach(spec.commandLine().getOut()::println);
+    private void print(String line) {
+        spec.commandLine().getOut().println(line.stripTrailing());
     }
 }

@@ -1,4 +1,4 @@
-/** The demonstration: {@link io.murmur.sidecar.demo.DemoCommand} runs five agents on this machine. */
+/** The demos, which run a small swarm of real agents in one process. */
 @NullMarked
 package io.murmur.sidecar.demo;
 

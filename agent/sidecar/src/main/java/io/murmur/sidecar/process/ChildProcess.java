@@ -16,15 +16,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A command that this process has started, as the leader of a new process group. */
+/** A child process that leads its own process group. */
 public final class ChildProcess {
     private static final int WUNTRACED = 2;
 
-    /** Where a command's standard input, output and error lead. */
+    /** What the child's standard input, output and error are connected to. */
     public enum Streams {
         INHERIT,
         DISCARD,
-        /** The caller must close all three. */
+        /** Pipes to this process. The caller must close all three. */
         PIPE
     }
 
@@ -36,7 +36,7 @@ public final class ChildProcess {
     private volatile int exitCode = 255;
 
     static {
-        // If the caller ignores SIGCHLD, so does this process, and the kernel then discards the exit codes of children.
+        // An ignored SIGCHLD is inherited from the parent, and would make the kernel discard the children's exit codes.
         PosixSignal.CHLD.handleWith(PosixSignal.DEFAULT);
     }
 
@@ -46,14 +46,14 @@ public final class ChildProcess {
         this.pipes = pipes;
     }
 
-    /** Returns a modifiable copy of the environment that this program was called with. */
+    /** Returns a mutable copy of the environment, with the caller's locale restored. */
     public static Map<String, String> environment() {
         Map<String, String> environment = new HashMap<>(System.getenv());
         CallerLocale.restore(environment);
         return environment;
     }
 
-    /** Starts a command, which is looked up in {@code PATH}. One starts at a time, so that none inherits the pipes of another. */
+    /** Starts a command, looked up in {@code PATH}. Synchronized so that no child inherits another's pipes. */
     public static synchronized ChildProcess start(
             List<String> command, Map<String, String> environment, Streams streams) throws IOException {
         List<PipeEnd> ours = new ArrayList<>();
@@ -98,7 +98,7 @@ public final class ChildProcess {
             exited.countDown();
         }
         while (Libc.call("waitpid", -pid, 0, 0).asInt() > 0) {
-            // As process 1 of a container, this process inherits the group's orphans, and must reap them too.
+            // As PID 1 in a container, this process inherits the group's orphans and must reap them too.
         }
     }
 
@@ -118,7 +118,7 @@ public final class ChildProcess {
         return pipes.get(2).asInput();
     }
 
-    /** Signals the command itself, and none of the processes that it has started. */
+    /** Signals the child only, not its descendants. */
     public void signal(PosixSignal signal) {
         if (!hasExited()) {
             Libc.call("kill", pid, signal.number());
@@ -129,17 +129,17 @@ public final class ChildProcess {
         return exited.getCount() == 0;
     }
 
-    /** Waits until the command itself has exited, and returns whether it did so in time. */
+    /** Waits for the child itself to exit. Returns false on timeout. */
     public boolean awaitExit(long timeoutNanos) throws InterruptedException {
         return exited.await(timeoutNanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Returns the exit code of a command that has exited, or 128 plus the number of the signal that ended it. */
+    /** Returns the exit code, or 128 plus the signal number if a signal killed the child. Valid once it has exited. */
     public int exitCode() {
         return exitCode;
     }
 
-    /** Returns the number of the signal that has stopped the command since the last call, or 0. */
+    /** Returns and clears the number of the signal that last stopped the child; 0 if there is none. */
     int takeStopSignal() {
         return stopSignal.getAndSet(0);
     }

@@ -3,11 +3,11 @@ package io.murmur.sidecar.process;
 import java.lang.foreign.Arena;
 
 /**
- * Makes a child in another process group behave as a part of this process's job.
+ * Makes a child in another process group behave as part of this process's shell job.
  *
- * <p>Only the terminal's foreground group may read from it or configure it, and the kernel stops any other that tries. The child
- * becomes the foreground group only then. Until it does, Ctrl-C reaches the script that called this process, and a pager in the
- * same pipeline keeps the keyboard.
+ * <p>Only the terminal's foreground group may read from it or configure it; the kernel stops any other group that
+ * tries. The child is moved to the foreground only when that happens. Until then Ctrl-C reaches the calling script, and
+ * a pager in the same pipeline keeps the keyboard.
  */
 public final class JobControl implements AutoCloseable {
     private static final int SIG_BLOCK = Libc.MAC ? 1 : 0;
@@ -38,8 +38,8 @@ public final class JobControl implements AutoCloseable {
     }
 
     /**
-     * If the child has stopped, gives it the terminal or stops this process with it, until the shell resumes the job. Returns
-     * whether the child now waits for SIGCONT.
+     * If the child has stopped, hands it the terminal, or stops this process too until the shell resumes the job.
+     * Returns whether the child is waiting for SIGCONT.
      */
     public boolean followStop() {
         int signal = child.takeStopSignal();
@@ -53,21 +53,22 @@ public final class JobControl implements AutoCloseable {
             childHasTerminal = true;
             return true;
         }
-        boolean byTerminal = wantsTerminal || childHasTerminal; // which has signalled only the child's group
+        boolean byTerminal = wantsTerminal || childHasTerminal; // the terminal signalled only the child's group
         takeTerminalBack();
         stop(wantsTerminal ? PosixSignal.TTIN : PosixSignal.TSTP, byTerminal);
         suspending = false;
         return true;
     }
 
-    /** Lets a stop signal have its usual effect. Returns when this process is resumed. */
+    /** Stops this process with the signal's default action. Returns when it is resumed. */
     public static void stopThisProcess(PosixSignal signal) {
         stop(signal, false);
     }
 
     /**
-     * The shell may resume the job as soon as any of its processes has stopped. So this thread's own signal is pending before
-     * the others get theirs: SIGCONT discards it, and otherwise it stops this process when it is unblocked.
+     * The shell may resume the job as soon as any of its processes has stopped. This thread therefore raises its own
+     * signal, blocked, before it signals the others: an early SIGCONT discards it, and otherwise unblocking it stops
+     * this process.
      */
     private static void stop(PosixSignal signal, boolean wholeJob) {
         try (Arena arena = Arena.ofConfined()) {

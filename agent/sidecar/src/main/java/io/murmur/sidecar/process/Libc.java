@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Calls functions of the C library that take up to six integers or pointers and are not variadic.
+ * Calls non-variadic C library functions with up to six integer or pointer arguments.
  *
- * <p>On x86-64 and AArch64 such arguments travel in registers, and a function ignores those that it does not declare. So one
- * method handle serves all functions. Linking one for each signature would slow down every start of a command.
+ * <p>On x86-64 and AArch64 such arguments are passed in registers, and a function ignores those that it does not
+ * declare, so one method handle serves all functions. Linking a handle for each signature would slow down startup.
  */
 @SuppressWarnings("restricted")
 final class Libc {
@@ -35,14 +35,16 @@ final class Libc {
 
     private Libc() {}
 
-    /** What a function returned. {@code value} is for pointers and sizes, and {@code errno} is valid only after a failure. */
+    /**
+     * A function's return value. {@code value} is for pointers and sizes; {@code errno} is valid only after a failure.
+     */
     record Result(long value, int errno) {
         int asInt() {
             return (int) value;
         }
     }
 
-    /** Calls a function, and calls it again if a signal interrupts it. */
+    /** Calls a function, retrying on EINTR. */
     static Result call(String function, long... arguments) {
         MemorySegment address = symbol(function).orElseThrow(() -> new UnsatisfiedLinkError(function));
         long[] all = Arrays.copyOf(arguments, 6);
@@ -57,7 +59,7 @@ final class Libc {
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new AssertionError("C throws no exception", e);
+            throw new AssertionError("a native call cannot throw", e);
         }
     }
 

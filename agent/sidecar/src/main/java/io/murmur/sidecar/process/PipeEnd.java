@@ -10,7 +10,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 
-/** The file descriptor of one end of a pipe. One thread at a time may use it, and no interrupt ends a read or a write. */
+/** One end of a pipe. Not thread-safe, and its reads and writes cannot be interrupted. */
 final class PipeEnd implements AutoCloseable {
     private int descriptor;
 
@@ -18,7 +18,7 @@ final class PipeEnd implements AutoCloseable {
         this.descriptor = descriptor;
     }
 
-    /** Opens a pipe, and returns the end to read from and the end to write to. */
+    /** Opens a pipe and returns its read end and its write end, in that order. */
     static List<PipeEnd> open() throws IOException {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment ends = arena.allocate(JAVA_INT, 2);

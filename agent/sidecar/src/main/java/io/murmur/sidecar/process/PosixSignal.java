@@ -30,12 +30,12 @@ public enum PosixSignal {
         return number;
     }
 
-    /** Returns the exit code that shells report for a process that this signal has ended. */
+    /** Returns the exit code that shells report for a process killed by this signal. */
     public int exitCode() {
         return 128 + number;
     }
 
-    /** Sets this process's native handler, {@link #DEFAULT} or {@link #IGNORE}, and returns the previous one. */
+    /** Installs a native handler, {@link #DEFAULT} or {@link #IGNORE}, and returns the previous one. */
     long handleWith(long handler) {
         return Libc.call("signal", number, handler).value();
     }

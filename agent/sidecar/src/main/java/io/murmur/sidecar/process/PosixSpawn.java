@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** One call of {@code posix_spawnp}. The child leads a new process group, blocks no signal and has only descriptors 0 to 2. */
+/**
+ * One call of {@code posix_spawnp}. The child leads a new process group, has an empty signal mask, and inherits only
+ * descriptors 0 to 2.
+ */
 final class PosixSpawn implements AutoCloseable {
     private static final int SETPGROUP = 0x02;
     private static final int SETSIGMASK = 0x08;
@@ -24,7 +27,7 @@ final class PosixSpawn implements AutoCloseable {
     private static final int O_RDWR = 2;
     private static final String CLOSE_FROM = "posix_spawn_file_actions_addclosefrom_np";
 
-    /** More than any C library needs for one of its opaque types. */
+    /** Large enough for the opaque types of any C library. */
     private static final int OPAQUE_BYTES = 1024;
 
     private static final Charset CHARSET = charset();
@@ -38,7 +41,10 @@ final class PosixSpawn implements AutoCloseable {
         Libc.call("posix_spawnattr_init", attributes);
     }
 
-    /** Arguments are encoded as the JVM decoded its own. ASCII would turn the configuration's text into question marks. */
+    /**
+     * Returns the charset with which the JVM decoded its own arguments, but UTF-8 for ASCII, which would turn
+     * configured text into question marks.
+     */
     private static Charset charset() {
         Charset ofLocale = Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
         return ofLocale.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : ofLocale;
@@ -58,7 +64,7 @@ final class PosixSpawn implements AutoCloseable {
         require("posix_spawn_file_actions_adddup2", actions, end.descriptor(), stream);
     }
 
-    /** Starts a command, and returns its process id. */
+    /** Starts a command and returns its process id. */
     int start(List<String> command, Map<String, String> environment) throws IOException {
         closeOtherDescriptors();
         require("posix_spawnattr_setsigmask", attributes, opaque()); // all zeros: the empty set
@@ -78,11 +84,11 @@ final class PosixSpawn implements AutoCloseable {
     }
 
     private int spawn(MemorySegment pid, List<String> command, long variables) throws IOException {
-        long[] words = new long[command.size() + 1];
+        long[] argv = new long[command.size() + 1];
         for (int i = 0; i < command.size(); i++) {
-            words[i] = string(command.get(i));
+            argv[i] = string(command.get(i));
         }
-        return Libc.call("posix_spawnp", pid.address(), words[0], actions, attributes, array(words), variables)
+        return Libc.call("posix_spawnp", pid.address(), argv[0], actions, attributes, array(argv), variables)
                 .asInt();
     }
 

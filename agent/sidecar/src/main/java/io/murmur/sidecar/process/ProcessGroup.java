@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A command and all that it has started: its process group, and the groups that its descendants have formed, as {@code timeout}
- * does. Only a daemon escapes, by leaving both the group and its parent. One thread at a time may use it.
+ * A command and all its descendants: its process group, plus any groups that descendants have created, as
+ * {@code timeout} does. Only a daemon escapes, by leaving both the group and its parent. Not thread-safe.
  */
 public final class ProcessGroup {
     private static final int STAT_STATE = 0;
@@ -36,7 +36,7 @@ public final class ProcessGroup {
         return Libc.call("getpgrp").asInt();
     }
 
-    /** Signals all processes. */
+    /** Signals every process in these groups. */
     public void signal(PosixSignal signal) {
         forgetEmptyGroups();
         if (ids.contains(leader)) {
@@ -49,7 +49,10 @@ public final class ProcessGroup {
         ids.forEach(id -> Libc.call("kill", -id, signal.number()));
     }
 
-    /** Returns whether any process is left. Zombies do not count, because many containers have no process that reaps them. */
+    /**
+     * Returns whether any process remains. Zombies do not count, because many containers have no init process to reap
+     * them.
+     */
     public boolean isAlive() {
         forgetEmptyGroups();
         return !ids.isEmpty() && (Libc.MAC || !hasOnlyZombies());
@@ -73,7 +76,7 @@ public final class ProcessGroup {
                 && members.stream().allMatch(stat -> stat[STAT_STATE].equals("Z") && stat[STAT_THREADS].equals("1"));
     }
 
-    /** Returns the fields of {@code /proc/PID/stat} that follow the program's name; none if the process is gone. */
+    /** Returns the fields of {@code /proc/PID/stat} after the program name; empty if the process is gone. */
     private static String[] stat(String pid) {
         try {
             String line = Files.readString(Path.of("/proc", pid, "stat"), StandardCharsets.ISO_8859_1);

@@ -2,17 +2,17 @@ package io.murmur.sidecar.process;
 
 import java.lang.reflect.Proxy;
 
-/** Handles signals in Java. */
+/** Installs Java handlers for signals. */
 public final class SignalHandlers {
     private SignalHandlers() {}
 
     /**
-     * Runs an action at each signal of a name such as {@code HUP}, and returns what restores the previous handler. Does nothing
-     * if the JVM leaves that signal alone, as with {@code -Xrs}.
+     * Runs {@code action} on each signal with this name, such as {@code HUP}. Returns a task that restores the previous
+     * handler. Does nothing if the JVM does not handle the signal, as with {@code -Xrs}.
      */
     public static Runnable handle(String name, Runnable action) {
         try {
-            // The compiler warns of each direct use of these types, and the warning cannot be suppressed.
+            // Reflection avoids a compiler warning about these types that cannot be suppressed.
             Class<?> type = Class.forName("sun.misc.SignalHandler");
             Object handler =
                     Proxy.newProxyInstance(SignalHandlers.class.getClassLoader(), new Class<?>[] {type}, (_, _, _) -> {
@@ -24,7 +24,7 @@ public final class SignalHandlers {
                 try {
                     install(name, previous);
                 } catch (ReflectiveOperationException e) {
-                    throw new LinkageError("the handler of SIG" + name + " cannot be restored", e);
+                    throw new LinkageError("cannot restore the handler of SIG" + name, e);
                 }
             };
         } catch (ReflectiveOperationException e) {

@@ -9,10 +9,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The signals that this process receives. While a queue is open they have no other effect.
+ * Queues the signals that this process receives. While a queue is open they have no other effect.
  *
- * <p>The JVM lets no Java code handle SIGQUIT, and a native handler must not call Java. So the handler of SIGQUIT is the C
- * function {@code sigignore}, which marks the signal as ignored. {@link #poll} looks for that mark, and installs the handler again.
+ * <p>The JVM does not let Java code handle SIGQUIT, and a native handler must not call into Java. SIGQUIT's handler is
+ * therefore the C function {@code sigignore}, which marks the signal as ignored. {@link #poll} detects that mark and
+ * reinstalls the handler.
  */
 public final class SignalQueue implements AutoCloseable {
     private static final List<PosixSignal> HANDLED_IN_JAVA = List.of(
@@ -27,7 +28,8 @@ public final class SignalQueue implements AutoCloseable {
     private static final long QUIT_HANDLER =
             Libc.symbol("sigignore").orElseThrow().address();
 
-    // Handlers belong to the whole process. The first queue installs them, and the last one restores those from before.
+    // Handlers are process-wide. The first queue to open installs them, and the last to close restores the previous
+    // ones.
     private static final List<SignalQueue> OPEN = new ArrayList<>();
     private static final List<Runnable> RESTORE = new ArrayList<>();
 
@@ -49,7 +51,10 @@ public final class SignalQueue implements AutoCloseable {
         OPEN.forEach(queue -> queue.received.offer(signal));
     }
 
-    /** Returns the next signal, if one arrives in time. A SIGQUIT that arrives meanwhile is returned by the next call. */
+    /**
+     * Returns the next signal, or empty on timeout. A SIGQUIT that arrives during the wait is returned by the next
+     * call.
+     */
     public Optional<PosixSignal> poll(Duration timeout) throws InterruptedException {
         if (PosixSignal.QUIT.handleWith(QUIT_HANDLER) == PosixSignal.IGNORE) {
             publish(PosixSignal.QUIT);

@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A second process that kills a process group when this process cannot, because it was killed or is stopped.
+ * A second process that kills a process group if this process is killed or stopped and cannot do so itself.
  *
- * <p>The watchdog reads the group's id and a deadline from a pipe, again and again. It kills the group when the pipe closes or the
- * latest deadline passes. Deadlines are values of {@link System#nanoTime}, which on Linux and macOS is one clock for all
- * processes. The watchdog is a JVM because the container image has no other program.
+ * <p>The watchdog repeatedly reads the group's id and a deadline from a pipe. It kills the group when the pipe closes
+ * or the latest deadline passes. Deadlines are {@link System#nanoTime} values, which all processes share on Linux and
+ * macOS. The watchdog is a JVM because the container image has no other program.
  */
 public final class Watchdog implements AutoCloseable {
     private static final int READY = 0;
@@ -38,7 +38,7 @@ public final class Watchdog implements AutoCloseable {
         this.process = process;
     }
 
-    /** Starts a watchdog, without waiting for it. */
+    /** Starts a watchdog without waiting for it to be ready. */
     public static Watchdog start() throws IOException {
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
@@ -62,7 +62,7 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
-    /** Waits until the watchdog is ready to act. */
+    /** Blocks until the watchdog is ready. */
     public void awaitReady() throws IOException {
         InputStream output = process.output();
         for (int next = output.read(); next != READY; next = output.read()) { // skips the JVM's warnings
@@ -74,7 +74,7 @@ public final class Watchdog implements AutoCloseable {
         }
     }
 
-    /** Sets the group's deadline, or postpones it. Fails if the watchdog is gone. */
+    /** Sets or extends the group's deadline. Throws if the watchdog has exited. */
     public void killAt(ProcessGroup group, long deadlineNanos) throws IOException {
         process.input()
                 .write(ByteBuffer.allocate(12)
@@ -83,7 +83,7 @@ public final class Watchdog implements AutoCloseable {
                         .array());
     }
 
-    /** Ends the watchdog, and leaves the group alone. */
+    /** Stops the watchdog without killing the group. */
     @Override
     public void close() throws IOException {
         process.signal(PosixSignal.KILL);
@@ -92,7 +92,7 @@ public final class Watchdog implements AutoCloseable {
         process.errors().close();
     }
 
-    /** Runs in the watchdog's process. */
+    /** The entry point of the watchdog process. */
     public static void main(String[] arguments) throws IOException {
         // A service manager may signal all processes of a service at once.
         for (PosixSignal signal : List.of(
@@ -105,12 +105,12 @@ public final class Watchdog implements AutoCloseable {
                 PosixSignal.ALRM)) {
             signal.handleWith(PosixSignal.IGNORE);
         }
-        new ProcessGroup(ProcessGroup.own()).signal(PosixSignal.CONT); // has no effect, but loads the code in advance
+        new ProcessGroup(ProcessGroup.own()).signal(PosixSignal.CONT); // harmless, and preloads the code that kills
         System.out.write(READY);
         System.out.flush();
-        DataInputStream orders = new DataInputStream(System.in);
-        ProcessGroup group = new ProcessGroup(orders.readInt());
-        AtomicLong deadline = new AtomicLong(orders.readLong());
+        DataInputStream input = new DataInputStream(System.in);
+        ProcessGroup group = new ProcessGroup(input.readInt());
+        AtomicLong deadline = new AtomicLong(input.readLong());
         Thread timer = Thread.ofPlatform().start(() -> {
             while (deadline.get() - System.nanoTime() > 0) {
                 LockSupport.parkNanos(deadline.get() - System.nanoTime());
@@ -119,8 +119,8 @@ public final class Watchdog implements AutoCloseable {
         });
         try {
             while (true) {
-                orders.readInt();
-                deadline.set(orders.readLong());
+                input.readInt();
+                deadline.set(input.readLong());
             }
         } catch (IOException closed) {
             deadline.set(System.nanoTime());

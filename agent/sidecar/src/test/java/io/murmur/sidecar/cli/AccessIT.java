@@ -8,21 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.Main;
 import io.murmur.sidecar.access.Minted;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Program;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,50 +27,43 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands on agents that do not let everybody in. */
+/** Commands against agents with restricted access: a Unix socket, tokens, TLS and the audit log. */
 @Timeout(120)
 class AccessIT {
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
+    private final TestSwarm swarm = new TestSwarm();
+
+    /** The standard error of the last command. */
+    private String err = "";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    private static Sidecar start(String api) throws Exception {
-        String yaml = "{agent: {name: ada, bind: \"127.0.0.1:0\"}, api: {" + api + "}}";
-        Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-        return Sidecar.start(ConfigReader.read("access.yaml", yaml, Map.of()), keyring, "test", List.of());
+    /** Starts a lone agent with these API settings. The caller closes it. */
+    private Sidecar start(String api) {
+        return swarm.start("{agent: {name: ada, join: []}, api: {" + api + "}}");
     }
 
-    private static String refused(String api) {
+    private String startError(String api) {
         return String.valueOf(
                 assertThrows(IllegalArgumentException.class, () -> start(api)).getMessage());
     }
 
     private String expect(int code, String api, String... words) {
-        List<String> line = new ArrayList<>(List.of(words));
-        line.add("--api");
-        line.add(api);
-        return run(code, line.toArray(new String[0]));
+        return check(code, CommandRun.at(api, words));
     }
 
     private String run(int code, String... words) {
-        out.getBuffer().setLength(0);
-        err.getBuffer().setLength(0);
-        int ended = Murmur.run(new PrintWriter(out, true), new PrintWriter(err, true), words);
-        assertEquals(code, ended, () -> String.join(" ", words) + ": " + err);
-        return out.toString();
+        return check(code, CommandRun.of(words));
     }
 
-    private static int port(Sidecar agent) {
-        var api = agent.api();
-        assertNotNull(api);
-        return api.bound().getPort();
+    private String check(int code, CommandRun run) {
+        err = run.err();
+        return run.expect(code);
     }
 
     @Test
     void commandsWorkOverAUnixSocket() throws Exception {
-        Path file = folder.resolve("api.sock");
+        Path file = directory.resolve("api.sock");
         String api = "unix:" + file;
         try (Sidecar agent = start("enabled: false, socket: '" + file + "'")) {
             assertEquals(null, agent.api());
@@ -87,81 +76,85 @@ class AccessIT {
             assertTrue(watched(api).contains("put news = now"));
             assertTrue(expect(0, api, "health").startsWith("ready"));
             assertEquals("", expect(1, api, "get", "nothing"));
-            assertTrue(refused("enabled: false, socket: '" + file + "'").contains("another program listens"));
-            assertEquals("hello you\n", expect(0, api, "get", "greeting"), "the other agent did no harm");
+            assertTrue(startError("enabled: false, socket: '" + file + "'").contains("another program listens"));
+            assertEquals("hello you\n", expect(0, api, "get", "greeting"), "the failed start left the socket intact");
         }
         assertFalse(Files.exists(file));
         expect(3, api, "members");
-        assertTrue(err.toString().contains("no agent answers at " + api), err.toString());
+        assertTrue(err.contains("cannot connect to an agent at " + api), err);
     }
 
-    /** Writes until a watch has shown a change. */
+    /** Writes repeatedly until a watch has printed a change, and returns its output. */
     private String watched(String api) {
-        StringWriter shown = new StringWriter();
-        CompletableFuture<Integer> watch = CompletableFuture.supplyAsync(() ->
-                Murmur.run(new PrintWriter(shown, true), new PrintWriter(err), "watch", "--count", "1", "--api", api));
+        CompletableFuture<CommandRun> watch =
+                CompletableFuture.supplyAsync(() -> CommandRun.at(api, "watch", "--count", "1"));
         while (!watch.isDone()) {
             expect(0, api, "put", "news", "now");
         }
-        assertEquals(0, watch.join());
-        return shown.toString();
+        return watch.join().expect(0);
     }
 
     @Test
     void onlyTheSocketOfADeadAgentIsReplaced() throws Exception {
-        Path file = folder.resolve("api.sock");
+        Path file = directory.resolve("api.sock");
         try (ServerSocketChannel dead = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             dead.bind(UnixDomainSocketAddress.of(file));
         }
         assertTrue(Files.exists(file));
-        try (Sidecar agent = start("enabled: false, socketMode: 0600, socket: '" + file + "'")) {
+        try (Sidecar agent = start("enabled: false, socketMode: '0600', socket: '" + file + "'")) {
             assertNotNull(agent);
             assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
             expect(0, "unix:" + file, "members");
         }
         Files.writeString(file, "a letter");
-        assertTrue(refused("enabled: false, socket: '" + file + "'").contains("is no socket"));
+        assertTrue(startError("enabled: false, socket: '" + file + "'").contains("is no socket"));
         assertEquals("a letter", Files.readString(file));
-        String nowhere = folder.resolve("none/api.sock").toString();
-        assertTrue(refused("enabled: false, socket: '" + nowhere + "'").startsWith("api.socket: there is no folder"));
+        String nowhere = directory.resolve("none/api.sock").toString();
+        assertTrue(
+                startError("enabled: false, socket: '" + nowhere + "'").startsWith("api.socket: there is no folder"));
     }
 
     @Test
     void commandsSendATokenFromAFile() throws Exception {
-        String tokens = folder.resolve("tokens").toString();
-        Path ada = Files.writeString(folder.resolve("ada"), run(0, "token", "ada", "write", "--file", tokens));
-        Path eve = Files.writeString(folder.resolve("eve"), run(0, "token", "eve", "read", "--file", tokens));
+        String tokens = directory.resolve("tokens").toString();
+        Path ada = Files.writeString(directory.resolve("ada"), run(0, "token", "ada", "write", "--file", tokens));
+        Path eve = Files.writeString(directory.resolve("eve"), run(0, "token", "eve", "read", "--file", tokens));
         assertEquals("", run(2, "token", "ada", "king", "--file", tokens));
         assertEquals("", run(2, "token", "a da", "read", "--file", tokens));
-        assertEquals("", run(2, "token", "ada", "read", "--file", ada.toString()), "that is no file for agents");
+        assertEquals("", run(2, "token", "ada", "read", "--file", ada.toString()), "not a tokens file");
         assertEquals(2, Files.readAllLines(Path.of(tokens)).size());
         try (Sidecar agent = start("bind: \"127.0.0.1:0\", tokens: '" + tokens + "'")) {
-            String api = "127.0.0.1:" + port(agent);
+            String api = CommandRun.api(agent);
             Files.writeString(ada, "\uFEFF" + Files.readString(ada));
             expect(1, api, "members");
-            assertTrue(err.toString().contains("MURMUR_TOKEN"), err.toString());
+            assertTrue(err.contains("MURMUR_TOKEN"), err);
             expect(0, api, "put", "greeting", "hello", "--token-file", ada.toString());
             assertEquals("hello\n", expect(0, api, "get", "greeting", "--token-file", eve.toString()));
             expect(1, api, "delete", "greeting", "--token-file", eve.toString());
-            assertTrue(err.toString().contains("it needs the role write, and eve has read"), err.toString());
-            expect(2, api, "members", "--token-file", folder.resolve("nobody").toString());
+            assertTrue(err.contains("it needs the role write, and eve has read"), err);
+            expect(
+                    2,
+                    api,
+                    "members",
+                    "--token-file",
+                    directory.resolve("nobody").toString());
             expect(0, api, "health");
         }
     }
 
     @Test
-    void commandsTrustTheAuthorityThatTheyAreTold() throws Exception {
-        Minted own = Minted.of(folder, "own", "EC", "-1d", 90);
-        Minted other = Minted.of(folder, "other", "EC", "-1d", 90);
+    void commandsTrustTheConfiguredCa() throws Exception {
+        Minted own = Minted.of(directory, "own", "EC", "-1d", 90);
+        Minted other = Minted.of(directory, "other", "EC", "-1d", 90);
         String files = ", certificate: '" + own.certificate() + "', privateKey: '" + own.key() + "'";
         try (Sidecar agent = start("bind: \"127.0.0.1:0\"" + files)) {
-            String api = "https://127.0.0.1:" + port(agent);
+            String api = "https://" + CommandRun.api(agent);
             String trust = own.certificate().toString();
             expect(0, api, "put", "greeting", "hello", "--ca", trust);
             assertEquals("hello\n", expect(0, api, "get", "greeting", "--ca", trust));
             expect(3, api, "members");
-            assertTrue(err.toString().contains("--ca names the authority"), err.toString());
-            assertFalse(err.toString().contains("sun.security"), err.toString());
+            assertTrue(err.contains("use --ca to trust"), err);
+            assertFalse(err.contains("sun.security"), err);
             List<String> members = List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-cp",
@@ -170,27 +163,27 @@ class AccessIT {
                     "members",
                     "--api",
                     api);
-            try (Program trusting = Program.start("members", folder, members, Map.of("SSL_CERT_FILE", trust))) {
-                assertEquals(0, trusting.awaitEnd(), "the machine's authorities are trusted: " + trusting.log());
+            try (Program trusting = Program.start("members", directory, members, Map.of("SSL_CERT_FILE", trust))) {
+                assertEquals(0, trusting.awaitEnd(), "the system's CAs are trusted: " + trusting.log());
             }
             expect(3, api, "members", "--ca", other.certificate().toString());
             expect(2, api, "members", "--ca", own.key().toString());
             expect(1, api.replace("https", "http"), "members");
-            assertTrue(err.toString().contains("This API speaks HTTPS: ask by https://"), err.toString());
+            assertTrue(err.contains("This API speaks HTTPS: ask by https://"), err);
         }
     }
 
     @Test
-    void changesAreRecordedWithTheirAuthors() throws Exception {
-        Path audit = folder.resolve("audit.jsonl");
-        Path socket = folder.resolve("api.sock");
-        String tokens = folder.resolve("tokens").toString();
-        String ada = Files.writeString(folder.resolve("ada"), run(0, "token", "ada", "write", "--file", tokens))
+    void theAuditLogRecordsChangesWithTheirAuthors() throws Exception {
+        Path audit = directory.resolve("audit.jsonl");
+        Path socket = directory.resolve("api.sock");
+        String tokens = directory.resolve("tokens").toString();
+        String ada = Files.writeString(directory.resolve("ada"), run(0, "token", "ada", "write", "--file", tokens))
                 .toString();
         String version;
         try (Sidecar agent = start(
                 "bind: \"127.0.0.1:0\", tokens: '" + tokens + "', audit: '" + audit + "', socket: '" + socket + "'")) {
-            String api = "127.0.0.1:" + port(agent);
+            String api = CommandRun.api(agent);
             String written = expect(0, api, "put", "greeting", "a secret", "--token-file", ada)
                     .strip();
             version = written.substring(written.lastIndexOf(' ') + 1);

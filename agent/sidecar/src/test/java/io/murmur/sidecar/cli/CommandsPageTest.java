@@ -12,7 +12,7 @@ class CommandsPageTest {
 
     @Test
     void thePageHasTheAgentsCommands() throws IOException {
-        PAGE.mustHold("the agent's commands", Commands.of(Murmur.whole()));
+        PAGE.mustHold("the agent's commands", Commands.of(Murmur.withAllCommands()));
     }
 
     @Test

@@ -3,11 +3,11 @@ package io.murmur.sidecar.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.sidecar.Main;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher in the checkout starts every command. */
+/** The launcher script, run against a fake JDK. */
 class LauncherTest {
     private static final String JAVA = """
             #!/bin/sh
@@ -25,7 +25,7 @@ class LauncherTest {
             """;
 
     private static Set<String> commands() {
-        return new TreeSet<>(Murmur.whole().getSubcommands().keySet());
+        return new TreeSet<>(Murmur.withAllCommands().getSubcommands().keySet());
     }
 
     private static String launcher() throws IOException {
@@ -33,26 +33,38 @@ class LauncherTest {
     }
 
     @Test
-    void startsEveryCommand() throws IOException {
-        Set<String> started = launcher()
-                .lines()
-                .filter(line -> line.strip().matches("[a-z|\\- ]+\\)"))
-                .flatMap(line -> Arrays.stream(line.strip().replace(")", "").split("\\|")))
-                .map(String::strip)
-                .collect(Collectors.toSet());
-        Set<String> unknown = commands();
-        unknown.removeAll(started);
-        assertEquals(Set.of(), unknown);
+    void startsEveryCommand(@TempDir Path root) throws Exception {
+        for (String command : commands()) {
+            assertTrue(launched(root, command, Map.of()).contains(Main.class.getName()), command);
+        }
+        assertTrue(launched(root, "--version", Map.of()).contains(Main.class.getName()));
     }
 
     @Test
-    void namesEveryCommandInItsHelp() throws IOException {
+    void listsExactlyTheProgramsCommands() throws IOException {
         String launcher = launcher();
-        String help = launcher.substring(launcher.indexOf("<<'END'"), launcher.indexOf("\nEND\n"));
-        commands().forEach(command -> assertTrue(help.matches("(?s).*\\b" + command + "\\b.*"), command));
+        Set<String> listed = launcher.substring(launcher.indexOf("\ncommands=\""), launcher.indexOf("\nusage() {"))
+                .lines()
+                .filter(line -> line.startsWith("  "))
+                .map(line -> line.substring(2, line.indexOf(' ', 2)))
+                .collect(Collectors.toCollection(TreeSet::new));
+
+        Set<String> expected = commands();
+        expected.add("sim");
+        assertEquals(expected, listed);
     }
 
-    /** What the launcher takes for the memory of a machine with 64 GB, in megabytes. */
+    @Test
+    void startsNoJvmForAnUnknownCommand(@TempDir Path root) throws Exception {
+        for (String unknown : List.of("nonsense", "mem", "run", "'*'", "'put '", "Voting")) {
+            List<String> printed = launched(root, unknown + " 2>&1; echo status=$?", Map.of());
+
+            assertTrue(String.join(" ", printed).contains("murmur: there is no command"), unknown);
+            assertEquals("status=1", printed.getLast(), unknown);
+        }
+    }
+
+    /** Returns the usable memory, in megabytes, that the launcher computes on a 64 GB machine with these cgroups. */
     private static String memory(Path system, String groups, Map<String, String> limits) throws Exception {
         Map<String, String> files = new HashMap<>(limits);
         files.put("proc/meminfo", "MemTotal:       67108864 kB\nMemFree:        1024 kB\n");
@@ -70,34 +82,34 @@ class LauncherTest {
     }
 
     @Test
-    void takesNoMoreMemoryThanAContainerMayHave(@TempDir Path folder) throws Exception {
-        assertEquals("65536", memory(folder.resolve("free"), "0::/\n", Map.of("sys/fs/cgroup/memory.max", "max\n")));
+    void respectsTheCgroupMemoryLimit(@TempDir Path directory) throws Exception {
+        assertEquals("65536", memory(directory.resolve("free"), "0::/\n", Map.of("sys/fs/cgroup/memory.max", "max\n")));
         assertEquals(
-                "2048", memory(folder.resolve("v2"), "0::/\n", Map.of("sys/fs/cgroup/memory.max", "2147483648\n")));
+                "2048", memory(directory.resolve("v2"), "0::/\n", Map.of("sys/fs/cgroup/memory.max", "2147483648\n")));
         assertEquals(
                 "1024",
                 memory(
-                        folder.resolve("slice"),
+                        directory.resolve("slice"),
                         "0::/a.slice/b.service\n",
                         Map.of(
                                 "sys/fs/cgroup/a.slice/memory.max", "1073741824\n",
                                 "sys/fs/cgroup/a.slice/b.service/memory.max", "max\n")),
-                "the limit of a group holds for those in it");
+                "a cgroup's limit applies to its children");
         assertEquals(
                 "512",
                 memory(
-                        folder.resolve("v1"),
+                        directory.resolve("v1"),
                         "4:memory:/docker/1\n0::/\n",
                         Map.of("sys/fs/cgroup/memory/memory.limit_in_bytes", "536870912\n")));
         assertEquals(
                 "65536",
                 memory(
-                        folder.resolve("v1free"),
+                        directory.resolve("v1free"),
                         "4:memory:/\n",
                         Map.of("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712\n")));
     }
 
-    /** The words that the launcher gives a JVM. That one is a script here, which prints them and its locale. */
+    /** Runs the launcher and returns its output as words. The fake JVM prints its arguments and locale. */
     private static List<String> launched(Path root, String command, Map<String, String> environment) throws Exception {
         Path launcher = root.resolve("murmur");
         if (!Files.exists(launcher)) {
@@ -164,7 +176,7 @@ class LauncherTest {
     }
 
     @Test
-    void leavesTheChoiceOfTheCollectorToWhatTheUserNames(@TempDir Path root) throws Exception {
+    void omitsItsCollectorIfTheUserSelectsOne(@TempDir Path root) throws Exception {
         assertEquals(List.of("-XX:+UseG1GC"), collectors(root, "agent", Map.of()));
         assertEquals(List.of("-XX:+UseG1GC"), collectors(root, "agent", Map.of("MURMUR_JAVA_OPTS", "-Xmx1g")));
         String named = "-XX:+UseZGC";

@@ -1,174 +1,316 @@
 package io.murmur.sidecar.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
-import io.murmur.config.HostPort;
-import io.murmur.sidecar.http.ApiServer;
-import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.security.SecureRandom;
-import java.util.ArrayList;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+/** Each command against one agent. The tests share the agent, so each uses its own keys and service names. */
+@Timeout(60)
 class MurmurIT {
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
+    private static final TestSwarm SWARM = new TestSwarm();
+
+    @BeforeAll
+    static void start() {
+        SWARM.start("agent: {name: cli}");
+    }
+
+    @AfterAll
+    static void stop() {
+        SWARM.close();
+    }
+
+    private static CommandRun run(String... words) {
+        return CommandRun.at(SWARM.agents().getFirst(), words);
+    }
+
+    private static String ok(String... words) {
+        return run(words).expect(0);
+    }
+
+    /** Runs a watch until it exits, repeating a change so that one arrives after the watch has connected. */
+    private static String watch(Runnable change, String... words) {
+        CompletableFuture<String> watch = CompletableFuture.supplyAsync(() -> ok(words));
+        Eventually.until(() -> {
+            change.run();
+            return watch.isDone();
+        });
+        return watch.join();
+    }
+
+    private static String version(String written) {
+        return written.substring(written.lastIndexOf(' ') + 1).strip();
+    }
+
+    private static void assertContains(String expected, String actual) {
+        assertTrue(actual.contains(expected), actual);
+    }
 
     @Test
-    void theCommandsWorkOnARunningAgent() throws Exception {
-        Config.Api api = Config.DEFAULT.api();
-        Config config = Config.DEFAULT
-                .with(new Config.Agent(
-                        "cli",
-                        new HostPort("127.0.0.1", 0),
-                        "",
-                        List.of(),
-                        Config.DEFAULT.agent().leave()))
-                .with(new Config.Api(
-                        true,
-                        new HostPort("127.0.0.1", 0),
-                        false,
-                        api.bodyMax(),
-                        api.writeWait(),
-                        16,
-                        2,
-                        api.heartbeat()));
-        Keyring keyring = Keyring.of("cli", List.of(Keyring.generate(new SecureRandom())));
-        try (Sidecar sidecar = Sidecar.start(config, keyring, "test", List.of())) {
-            ApiServer served = sidecar.api();
-            assertNotNull(served);
-            String address = "http://127.0.0.1:" + served.bound().getPort();
-            assertEquals("", expect(1, address, "get", "greeting"));
-            assertTrue(expect(0, address, "put", "greeting", "hello you").startsWith("greeting written"));
-            assertEquals("hello you\n", expect(0, address, "get", "greeting"));
-            assertTrue(expect(0, address, "list", "--json").contains("\"value\":\"hello you\""));
-            assertTrue(expect(0, address, "members").contains("cli *"));
-            assertTrue(expect(0, address, "proof", "greeting", "--verify").contains("signed by its owner"));
-            assertTrue(expect(0, address, "proof", "greeting", "--under", "swarm", "--verify")
-                    .contains("signed by its owner"));
-            assertTrue(expect(0, address, "put", "greeting", "dear mates", "--scope", "group")
-                    .startsWith("greeting written"));
-            assertEquals("dear mates\n", expect(0, address, "get", "greeting", "--scope", "group"));
-            assertEquals("hello you\n", expect(0, address, "get", "greeting"));
-            assertTrue(expect(0, address, "proof", "greeting", "--scope", "group", "--verify")
-                    .contains("dear mates"));
-            assertTrue(expect(0, address, "list", "--scope", "group").contains("dear mates"));
-            assertTrue(
-                    expect(0, address, "delete", "greeting", "--scope", "group").startsWith("greeting deleted"));
-            writesOnConditions(address);
-            writesItsOwnKeys(address);
-            printsValuesWhole("127.0.0.1:" + served.bound().getPort());
-            saysTheSameWhoeverReadsTheWords(address);
-            assertEquals("", expect(1, address, "forget", "nobody"));
-            assertEquals("", expect(1, address, "forget", "cli"));
-            assertTrue(err.toString().contains("only a dead member can be forgotten"), err.toString());
-            String wrong = "00".repeat(32);
-            assertTrue(expect(1, address, "proof", "greeting", "--root", wrong).contains("NOT PROVED"));
-            assertTrue(expect(0, address, "convergence", "greeting").contains("of the swarm"));
-            assertTrue(expect(0, address, "health").startsWith("ready"));
-            assertTrue(expect(0, address, "version").contains("agent  test"));
-            assertTrue(expect(0, address, "delete", "greeting").startsWith("greeting deleted"));
-            assertEquals("", expect(2, address, "put", "greeting"));
-        }
-        assertEquals("", expect(3, "http://127.0.0.1:1", "members"));
-        assertTrue(err.toString().contains("no agent answers"));
+    void getPrintsWhatPutWrote() {
+        run("get", "greeting").expectError(1);
+        assertTrue(ok("put", "greeting", "hello you").startsWith("greeting written"));
+        assertEquals("hello you\n", ok("get", "greeting"));
     }
 
-    /** Takes an address without http:// as well. */
-    private void printsValuesWhole(String bare) {
-        String longValue = "long ".repeat(8_000);
-        expect(0, bare, "put", "long", longValue);
-        assertEquals(longValue + "\n", expect(0, bare, "get", "long"), "whatever its size, and without http://");
-        expect(0, bare, "put", "tricky", "base64:/w==");
-        assertEquals("base64:YmFzZTY0Oi93PT0=\n", expect(0, bare, "get", "tricky"), "no bytes, but this text");
+    @Test
+    void getPrintsALargeValueInFull() {
+        String large = "long ".repeat(8_000);
+        ok("put", "large", large);
+        assertEquals(large + "\n", ok("get", "large"));
     }
 
-    /** Words of the usual kind are read without picocli, and any further option leads to it. */
-    private void saysTheSameWhoeverReadsTheWords(String address) {
+    @Test
+    void getEncodesTextThatLooksLikeBase64() {
+        ok("put", "tricky", "base64:/w==");
+        assertEquals("base64:YmFzZTY0Oi93PT0=\n", ok("get", "tricky"));
+    }
+
+    @Test
+    void putNeedsAValue() {
+        assertContains("VALUE or --file", run("put", "valueless").expectError(2));
+    }
+
+    @Test
+    void putIfAbsentWritesOnlyOnce() {
+        ok("put", "once", "first", "--if-absent", "--copies", "1");
+        run("put", "once", "second", "--if-absent").expectError(1);
+        assertEquals("first\n", ok("get", "once"));
+    }
+
+    @Test
+    void putIfMatchNeedsTheCurrentVersion() {
+        String version = version(ok("put", "guarded", "first"));
+        String stale = run("put", "guarded", "second", "--if-match", "1.0").expectError(1);
+        assertContains(version, stale);
+        run("put", "guarded", "second", "--if-absent", "--if-match", version).expectError(2);
+        ok("put", "guarded", "second", "--if-match", version);
+        assertEquals("second\n", ok("get", "guarded"));
+    }
+
+    @Test
+    void putRejectsReservedOwnedKeys() {
+        assertContains("murmur/", run("put", "--own", "murmur/voter", "x").expectError(1));
+    }
+
+    @Test
+    void putRejectsUnknownOrEmptyWriters() {
+        run("put", "--writers", "nobody,cli", "plan", "x").expectError(1);
+        run("put", "--writers", "", "plan", "x").expectError(1); // as from an unset shell variable
+        run("get", "plan").expectError(1);
+    }
+
+    @Test
+    void deleteRemovesAnEntry() {
+        ok("put", "doomed", "x");
+        assertTrue(ok("delete", "doomed").startsWith("doomed deleted"));
+        run("get", "doomed").expectError(1);
+    }
+
+    @Test
+    void deleteIfMatchNeedsTheCurrentVersion() {
+        String stale = version(ok("put", "rewritten", "first"));
+        String current = version(ok("put", "rewritten", "second"));
+        run("delete", "rewritten", "--if-match", stale).expectError(1);
+        ok("delete", "rewritten", "--if-match", current);
+    }
+
+    @Test
+    void listShowsEntriesAsJson() {
+        ok("put", "listed", "in a list");
+        assertContains("\"value\":\"in a list\"", ok("list", "--json"));
+    }
+
+    @Test
+    void watchPrintsTheRequestedNumberOfChanges() {
+        String printed = watch(() -> ok("put", "watched", "x"), "watch", "--prefix", "watched", "--count", "2");
+        assertTrue(printed.matches("(put watched = x .*\n){2}"), printed);
+    }
+
+    @Test
+    void proofVerifiesUnderEitherRoot() {
+        ok("put", "proved", "x");
+        assertContains("signed by its owner", ok("proof", "proved", "--verify"));
+        assertContains("signed by its owner", ok("proof", "proved", "--under", "swarm", "--verify"));
+    }
+
+    @Test
+    void proofFailsAgainstAnotherRoot() {
+        ok("put", "unproved", "x");
+        assertContains(
+                "NOT PROVED",
+                run("proof", "unproved", "--root", "00".repeat(32)).expect(1));
+    }
+
+    @Test
+    void convergenceReportsAShareOfTheSwarm() {
+        ok("put", "spreading", "x");
+        assertContains("% of the swarm", ok("convergence", "spreading"));
+    }
+
+    @Test
+    void scopeSelectsASeparateEntry() {
+        ok("put", "scoped", "for all");
+        assertTrue(ok("put", "scoped", "for the group", "--scope", "group").startsWith("scoped written"));
+
+        assertEquals("for the group\n", ok("get", "scoped", "--scope", "group"));
+        assertContains("for the group", ok("proof", "scoped", "--scope", "group", "--verify"));
+        assertContains("for the group", ok("list", "--scope", "group"));
+        assertTrue(ok("delete", "scoped", "--scope", "group").startsWith("scoped deleted"));
+        assertEquals("for all\n", ok("get", "scoped"));
+    }
+
+    @Test
+    void ownSelectsASeparateEntry() {
+        assertTrue(ok("put", "--own", "mood", "fine").startsWith("mood written"));
+
+        assertEquals("fine\n", ok("get", "--own", "mood"));
+        assertEquals("fine\n", ok("get", "mood", "--of", "cli"));
+        run("get", "mood").expectError(1);
+        run("get", "mood", "--of", "cli", "--writers", "cli").expectError(2);
+        assertContains("of the swarm", ok("convergence", "mood", "--own"));
+        assertTrue(ok("delete", "--own", "mood").startsWith("mood deleted"));
+    }
+
+    @Test
+    void listAndProofNameTheWritersOfAnOwnedKey() {
+        ok("put", "--own", "mine", "x");
+
+        String listed = ok("list", "--own");
+        assertTrue(listed.lines().anyMatch(line -> line.startsWith("mine ") && line.endsWith(" cli")), listed);
+        String proof = ok("proof", "mine", "--own", "--verify");
+        assertContains("signed by its owner", proof);
+        assertContains("\nwriter ", proof);
+    }
+
+    /** {@code --scope} is the default here, and makes the command line fall back to picocli. */
+    @Test
+    void theFastPathPrintsTheSameAsPicocli() {
         for (String value : List.of("plain", "base64:", "a=b", "", "zwei Wörter")) {
-            String quick = expect(0, address, "put", "same", value);
-            String thorough = expect(0, address, "put", "same", value, "--scope=swarm");
-            assertEquals(quick.replaceAll("[0-9.]+", ""), thorough.replaceAll("[0-9.]+", ""));
-            assertEquals(expect(0, address, "get", "same", "--scope=swarm"), expect(0, address, "get", "same"));
+            String fast = ok("put", "same", value);
+            String full = ok("put", "same", value, "--scope=swarm");
+            assertEquals(full.replaceAll("[0-9.]+", ""), fast.replaceAll("[0-9.]+", ""));
+            assertEquals(ok("get", "same", "--scope=swarm"), ok("get", "same"));
         }
-        err.getBuffer().setLength(0);
-        expect(1, address, "get", "missing");
-        String quick = err.toString();
-        err.getBuffer().setLength(0);
-        expect(1, address, "get", "missing", "--scope=swarm");
-        assertEquals(err.toString(), quick);
-    }
-
-    private void writesItsOwnKeys(String address) {
-        assertTrue(expect(0, address, "put", "--own", "mood", "fine").startsWith("mood written"));
-        assertEquals("fine\n", expect(0, address, "get", "--own", "mood"));
-        assertEquals("fine\n", expect(0, address, "get", "mood", "--of", "cli"));
-        assertEquals("", expect(1, address, "get", "mood"), "that is another key");
-        String listed = expect(0, address, "list", "--own");
-        assertTrue(listed.lines().anyMatch(line -> line.startsWith("mood ") && line.endsWith(" cli")), listed);
-        String proof = expect(0, address, "proof", "mood", "--own", "--verify");
-        assertTrue(proof.contains("signed by its owner") && proof.contains("\nwriter "), proof);
-        assertTrue(expect(0, address, "convergence", "mood", "--own").contains("of the swarm"));
-        assertEquals("", expect(1, address, "put", "--own", "murmur/voter", "x"));
-        assertTrue(err.toString().contains("choose a name that does not begin with murmur/"), err.toString());
-        assertEquals("", expect(2, address, "get", "mood", "--of", "cli", "--writers", "cli"));
-        assertEquals("", expect(1, address, "put", "--writers", "nobody,cli", "plan", "x"));
         assertEquals(
-                "",
-                expect(1, address, "put", "--writers", "", "plan", "x"),
-                "a variable without a value gives no right");
-        assertEquals("", expect(1, address, "get", "plan"));
-        assertTrue(expect(0, address, "delete", "--own", "mood").startsWith("mood deleted"));
-    }
-
-    private void writesOnConditions(String address) {
-        assertEquals("", expect(1, address, "put", "greeting", "hi", "--if-absent"));
-        assertEquals("", expect(1, address, "put", "greeting", "hi", "--if-match", "1.0"));
-        assertTrue(err.toString().contains("this agent holds version"), err.toString());
-        String written = expect(0, address, "put", "once", "hi", "--if-absent", "--copies", "1")
-                .strip();
-        String version = written.substring(written.lastIndexOf(' ') + 1);
-        assertEquals("", expect(2, address, "put", "once", "ho", "--if-absent", "--if-match", version));
-        written = expect(0, address, "put", "once", "ho", "--if-match", version).strip();
-        assertEquals("", expect(1, address, "delete", "once", "--if-match", version));
-        expect(0, address, "delete", "once", "--if-match", written.substring(written.lastIndexOf(' ') + 1));
+                run("get", "missing", "--scope=swarm").expectError(1),
+                run("get", "missing").expectError(1));
     }
 
     @Test
-    void theShippedConfigurationIsPrintedAndGood() {
-        assertEquals(0, run("agent", "--print-config"));
-        assertTrue(out.toString().contains("newsInterval: 5ms"));
-        assertEquals(0, run("agent", "--check-config"));
+    void eventWatchPrintsEventsWithTheGivenName() {
+        Runnable send = () -> List.of("other", "deploy").forEach(name -> run("event", name, "v1"));
+        String printed = watch(send, "event", "--watch", "deploy", "--count", "1");
+        assertTrue(printed.matches("deploy v1  \\(from .*\n"), printed);
     }
 
     @Test
-    void aNewIdentityIsForAnAgentThatKeepsOne() {
-        assertEquals(2, run("agent", "--new-identity"));
-        assertTrue(err.toString().contains("needs a --data-dir"), err.toString());
+    void serviceFindListsAnInstanceUntilItIsDeregistered() {
+        String registered = ok("service", "register", "web", "--id", "web-1", "--port", "8080", "--tag", "tier=gold");
+        assertEquals("web at 127.0.0.1:8080 is registered\n", registered);
+        Eventually.until(() -> run("service", "find", "web").code() == 0);
+
+        String found = ok("service", "find", "web", "--where", "tier=gold");
+        assertTrue(found.matches("PLACE .*\n127.0.0.1:8080 +cli .* web-1 +good +tier=gold\n"), found);
+        run("service", "find", "web", "--where", "tier=tin").expectError(1);
+        assertTrue(ok("service", "list").lines().anyMatch(line -> line.matches("web +1 of 1")));
+
+        ok("service", "deregister", "web", "--id", "web-1");
+        Eventually.until(() -> run("service", "find", "web").code() == 1);
     }
 
     @Test
-    void anAgentWithoutAKeySaysHowToGetOne() {
-        assertEquals(2, run("agent", "--bind", "127.0.0.1:0"));
-        assertTrue(err.toString().contains("--dev-key"), err.toString());
+    void serviceBeatNeedsARegisteredInstance() {
+        run("service", "beat", "worker").expectError(1);
+        run("service", "register", "worker", "--port", "9000", "--ttl", "1m");
+        ok("service", "beat", "worker");
+        Eventually.until(() -> run("service", "find", "worker").code() == 0);
     }
 
-    private String expect(int code, String address, String... words) {
-        List<String> line = new ArrayList<>(List.of(words));
-        line.add("--api");
-        line.add(address);
-        out.getBuffer().setLength(0);
-        assertEquals(code, run(line.toArray(new String[0])), () -> String.join(" ", words) + ": " + err);
-        return out.toString();
+    @Test
+    void serviceRegisterRejectsCheckOptionsWithoutACheck() {
+        assertContains(
+                "need a --check",
+                run("service", "register", "db", "--port", "1", "--every", "1s").expectError(2));
     }
 
-    private int run(String... words) {
-        return Murmur.run(new PrintWriter(out, true), new PrintWriter(err, true), words);
+    @Test
+    void serviceWatchStartsWithTheCurrentInstances() {
+        ok("service", "register", "cache", "--port", "6379");
+        Eventually.until(() -> run("service", "find", "cache").code() == 0);
+        assertEquals(ok("service", "find", "cache") + "\n", ok("service", "watch", "cache", "--count", "1"));
+    }
+
+    @Test
+    void membersMarksThisAgent() {
+        assertContains("cli *", ok("members"));
+    }
+
+    @Test
+    void forgetRejectsUnknownAndLiveMembers() {
+        assertContains("no member has the name", run("forget", "nobody").expectError(1));
+        assertContains(
+                "only a dead member can be forgotten", run("forget", "cli").expectError(1));
+    }
+
+    @Test
+    void leaderWatchStartsWithTheCurrentLeader() {
+        try (TestSwarm tree = new TestSwarm()) {
+            String api = CommandRun.api(tree.start("{agent: {name: ada}, swarm: {topology: hierarchical}}"));
+            Eventually.until(() -> CommandRun.at(api, "leader").code() == 0);
+
+            String printed =
+                    CommandRun.at(api, "leader", "--watch", "--count", "1").expect(0);
+            assertTrue(printed.matches("ada leads.*, this agent.*\n"), printed);
+        }
+    }
+
+    @Test
+    void healthReportsAReadyAgent() {
+        assertTrue(ok("health").startsWith("ready"));
+    }
+
+    @Test
+    void versionIncludesTheAgentsVersion() {
+        assertContains("agent  test", ok("version"));
+    }
+
+    @Test
+    void theSchemeOfTheApiAddressIsOptional() {
+        String api = CommandRun.api(SWARM.agents().getFirst());
+        assertEquals(CommandRun.at(api, "version"), CommandRun.at("http://" + api, "version"));
+    }
+
+    @Test
+    void anUnreachableAgentGivesExitCode3() {
+        assertContains(
+                "cannot connect to an agent",
+                CommandRun.at("http://127.0.0.1:1", "members").expectError(3));
+    }
+
+    @Test
+    void agentPrintsAndAcceptsTheDefaultConfiguration() {
+        assertContains(
+                "newsInterval: 5ms", CommandRun.of("agent", "--print-config").expect(0));
+        assertContains("is valid", CommandRun.of("agent", "--check-config").expect(0));
+    }
+
+    @Test
+    void agentRejectsANewIdentityWithoutADataDirectory() {
+        assertContains(
+                "needs a --data-dir", CommandRun.of("agent", "--new-identity").expectError(2));
+    }
+
+    @Test
+    void agentWithoutAKeyExplainsHowToCreateOne() {
+        assertContains(
+                "--dev-key", CommandRun.of("agent", "--bind", "127.0.0.1:0").expectError(2));
     }
 }

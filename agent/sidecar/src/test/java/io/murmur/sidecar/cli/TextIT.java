@@ -22,17 +22,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Text passes through commands as it was typed or saved, and comes out harmless. */
+/** Commands read text exactly as it was typed or saved, and print it safely. */
 class TextIT {
     @TempDir
-    private static Path folder = Path.of("");
+    private static Path directory = Path.of("");
 
     @SuppressWarnings("NullAway.Init")
     private static LocalLedger swarm;
 
     @BeforeAll
     static void start() throws Exception {
-        swarm = new LocalLedger(folder, "ada");
+        swarm = new LocalLedger(directory, "ada");
         swarm.start("ada", Map.of());
         swarm.awaitLeaders();
     }
@@ -47,13 +47,13 @@ class TextIT {
     }
 
     private static String file(String name, byte[] content) throws IOException {
-        return Files.write(folder.resolve(name), content).toString();
+        return Files.write(directory.resolve(name), content).toString();
     }
 
     /** Runs a script in which {@code murmur} starts a JVM without the launcher. Returns its output and errors. */
     private static String shell(String script) throws Exception {
         assumeTrue(Files.exists(Path.of("/dev/full")), "needs Linux");
-        Path output = Files.createTempFile(folder, "shell", ".out");
+        Path output = Files.createTempFile(directory, "shell", ".out");
         String murmur = "murmur() { \"$JAVA\" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED "
                 + Main.class.getName() + " \"$@\"; echo \"exit $?\" >&2; }; ";
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", murmur + script)
@@ -74,7 +74,7 @@ class TextIT {
     }
 
     @Test
-    void aLeadingAtSignNamesNoFile() throws IOException {
+    void aLeadingAtSignDoesNotNameAFile() throws IOException {
         String word = "@" + file("secret", "content".getBytes(UTF_8));
         for (String store : List.of("", "ledger ")) {
             for (String value : List.of(word, "@@x")) {
@@ -124,7 +124,7 @@ class TextIT {
     }
 
     @Test
-    void aMistakeInAFileNamesItsPlace() throws IOException {
+    void anErrorInAFileIsReportedWithItsLocation() throws IOException {
         String batch = file("comma.json", "{\"key\":\"no\",\"value\":\"1\"}\n\n{\"key\":\"b\",}\n".getBytes(UTF_8));
         Ran comma = run("batch", batch);
         assertEquals(2, comma.code());
@@ -145,12 +145,12 @@ class TextIT {
     }
 
     @Test
-    void aQuietWatchEndsWhenItsReaderIsGone() throws Exception {
+    void anIdleWatchExitsWhenItsReaderIsGone() throws Exception {
         assertEquals("exit 4\n", shell("murmur watch --prefix quiet | :"));
     }
 
     @Test
-    void wordsThatDidNotDecodeAreRefused() throws Exception {
+    void undecodableArgumentsAndVariablesAreRejected() throws Exception {
         String inAscii = shell("murmur put city \"$(printf 'Z\\303\\274rich')\"");
         assertTrue(inAscii.startsWith("murmur: argument 3 is not valid") && inAscii.endsWith("exit 2\n"), inAscii);
         assertEquals(1, run("get", "city").code());

@@ -43,7 +43,7 @@ class ChildProcessTest {
     }
 
     @Test
-    void aSignalBecomesTheExitCodeOfAShell() throws Exception {
+    void aFatalSignalGivesTheShellsExitCode() throws Exception {
         ChildProcess child = start("sh", "-c", "kill -TERM $$; echo the signal is blocked");
         assertEquals("", output(child));
         assertEquals(143, child.exitCode());
@@ -56,14 +56,14 @@ class ChildProcessTest {
     }
 
     @Test
-    void aScriptWithoutAnInterpreterLineRunsInTheShell(@TempDir Path folder) throws Exception {
-        Path script = Files.writeString(folder.resolve("script"), "echo \"$1\"\n");
+    void aScriptWithoutAnInterpreterLineRunsInTheShell(@TempDir Path directory) throws Exception {
+        Path script = Files.writeString(directory.resolve("script"), "echo \"$1\"\n");
         assertTrue(script.toFile().setExecutable(true));
         assertEquals("a; b\n", output(start(script.toString(), "a; b")));
     }
 
     @Test
-    void aMissingProgramIsNamed() {
+    void theErrorNamesAMissingProgram() {
         String message = String.valueOf(
                 assertThrows(IOException.class, () -> start("/no/such/program")).getMessage());
         assertTrue(message.startsWith("cannot run /no/such/program: "), message);

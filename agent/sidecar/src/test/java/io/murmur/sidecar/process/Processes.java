@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 public final class Processes {
     private Processes() {}
 
-    /** Returns whether a process exists and is no zombie. */
+    /** Returns whether a process exists and is not a zombie. */
     public static boolean runs(String pid) {
         try {
             Process ps = new ProcessBuilder("ps", "-o", "stat=", "-p", pid.strip()).start();
@@ -33,7 +33,7 @@ public final class Processes {
         await("process " + pid + " ends", () -> !runs(pid));
     }
 
-    /** Returns the lines of a file; none if it does not exist yet. */
+    /** Returns the lines of a file; empty if it does not exist yet. */
     public static List<String> lines(Path file) {
         try {
             return Files.exists(file) ? Files.readAllLines(file) : List.of();
@@ -43,9 +43,9 @@ public final class Processes {
     }
 
     public static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
         while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - end < 0, "not in time: " + what);
+            assertTrue(System.nanoTime() - deadline < 0, "timed out waiting until " + what);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
         }
     }

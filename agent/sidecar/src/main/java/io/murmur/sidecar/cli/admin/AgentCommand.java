@@ -30,14 +30,19 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "agent",
-        description = "Run an agent until it is asked to stop.",
+        description = {
+            "Run an agent.",
+            "The agent runs in the foreground. On SIGINT or SIGTERM it leaves the swarm and exits, and on SIGHUP it reloads its configuration. Most options override a configuration key, shown in parentheses."
+        },
+        footerHeading = "%nExamples:%n",
         footer = {
-            "",
-            "Try a swarm of two: murmur agent --dev-key",
-            "  murmur agent --dev-key --bind 127.0.0.1:7956" + " --api 127.0.0.1:7957 --join 127.0.0.1:7946"
+            "  murmur agent --dev-key",
+            "  murmur agent --dev-key --bind 127.0.0.1:7956 --api 127.0.0.1:7957 \\",
+            "      --join 127.0.0.1:7946",
+            "  murmur agent --config murmur.yaml"
         })
 public final class AgentCommand implements Callable<Integer> {
-    /** The options that are settings, with their paths in the configuration. */
+    /** The configuration key that each option overrides. */
     public static final Map<String, String> SETTINGS = Map.of(
             "--name", "agent.name",
             "--zone", "agent.zone",
@@ -49,8 +54,9 @@ public final class AgentCommand implements Callable<Integer> {
             "--join", "agent.join",
             "--tag", "agent.tags");
 
-    /** All options of an agent's start that have a value. */
-    public static final Set<String> VALUED = Stream.concat(Stream.of("-c", "--config"), SETTINGS.keySet().stream())
+    /** The options that take a value. */
+    public static final Set<String> OPTIONS_WITH_VALUE = Stream.concat(
+                    Stream.of("-c", "--config"), SETTINGS.keySet().stream())
             .collect(Collectors.toSet());
 
     @Spec
@@ -59,18 +65,20 @@ public final class AgentCommand implements Callable<Integer> {
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "Read a configuration; see --print-config.")
+            description = "The YAML configuration file. --print-config prints a template.")
     private @Nullable Path file;
 
-    @Option(names = "--print-config", description = "Print a configuration with every knob explained, and end.")
+    @Option(
+            names = "--print-config",
+            description = "Print a configuration file that documents every setting, and exit.")
     private boolean print;
 
-    @Option(names = "--check-config", description = "Read the configuration, say what is wrong with it, and end.")
+    @Option(names = "--check-config", description = "Validate the configuration, and exit.")
     private boolean check;
 
     @Option(
             names = "--dev-key",
-            description = "For trials: take the swarm's key from ~/.murmur/dev.key, and make that if it is not there.")
+            description = "Use the swarm key in ~/.murmur/dev.key, creating it if necessary. For development only.")
     private boolean devKey;
 
     @Option(names = "--name", paramLabel = "NAME", description = "The agent's name (agent.name).")
@@ -79,51 +87,46 @@ public final class AgentCommand implements Callable<Integer> {
     @Option(
             names = "--zone",
             paramLabel = "LABELS",
-            description = "Where the agent is, such as eu-west/1a/rack-7 (agent.zone).")
+            description = "The agent's location, from widest to narrowest, such as eu-west/1a/rack-7 (agent.zone).")
     private @Nullable String zone;
 
-    @Option(
-            names = "--bind",
-            paramLabel = "HOST:PORT",
-            description = "Where the agent receives datagrams (agent.bind).")
+    @Option(names = "--bind", paramLabel = "HOST:PORT", description = "The UDP address for gossip (agent.bind).")
     private @Nullable String bind;
 
-    @Option(names = "--api", paramLabel = "HOST:PORT", description = "Where the agent serves its API (api.bind).")
+    @Option(names = "--api", paramLabel = "HOST:PORT", description = "The address of the HTTP API (api.bind).")
     private @Nullable String api;
 
     @Option(
             names = "--join",
             paramLabel = "HOST:PORT",
             arity = "1..*",
-            description = "Agents to join the swarm at (agent.join).")
+            description = "The gossip addresses of agents through which to join the swarm (agent.join).")
     private List<String> join = new ArrayList<>();
 
     @Option(
             names = "--tag",
             paramLabel = "NAME=VALUE",
-            description = "What else is said of the agent; others choose agents by it (agent.tags).")
+            description = "A tag by which others can select this agent. Repeatable (agent.tags).")
     private List<String> tags = new ArrayList<>();
 
     @Option(
             names = "--topology",
             paramLabel = "SHAPE",
-            description = "The swarm's shape, flat or hierarchical (swarm.topology).")
+            description = "The swarm's topology: flat or hierarchical (swarm.topology).")
     private @Nullable String topology;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Where the agent keeps its identity and its entries (store.dataDir).")
+            description = "The directory that stores the agent's identity and entries across restarts (store.dataDir).")
     private @Nullable String dataDir;
 
     @Option(
             names = "--new-identity",
-            description =
-                    "Give the agent in the data directory an identity of its own, once: after a copy of the directory."
-                            + " Its entries stay.")
+            description = "Generate a new identity, keeping the entries. Use it once, after copying a data directory.")
     private boolean newIdentity;
 
-    @Option(names = "--log", paramLabel = "FORMAT", description = "The format of the log, plain or json (log.format).")
+    @Option(names = "--log", paramLabel = "FORMAT", description = "The log format: plain or json (log.format).")
     private @Nullable String log;
 
     @Override
@@ -131,13 +134,13 @@ public final class AgentCommand implements Callable<Integer> {
         CommandLine line = spec.commandLine();
         Map<String, Setting> options = options();
         if (print) {
-            line.getOut().print(Documented.with(printed(options)));
+            line.getOut().print(Documented.with(overrides(options)));
             line.getOut().flush();
             return 0;
         }
         Config config = config(file, options);
         if (check) {
-            line.getOut().println(checked(config));
+            line.getOut().println(validate(config));
             return 0;
         }
         if (newIdentity) {
@@ -147,11 +150,11 @@ public final class AgentCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Runs an agent as this process. Returns only by an exception, if the agent cannot start. */
+    /** Runs an agent in this process. Never returns normally, and throws if the agent cannot start. */
     public static void start(
             PrintWriter out, PrintWriter err, @Nullable Path file, Map<String, Setting> options, boolean devKey)
             throws InterruptedException {
-        // The JVM would cache the addresses of seeds for 30 s, and a failed lookup for 10 s.
+        // By default the JVM caches a seed's address for 30 s, and a failed lookup for 10 s.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         new AgentProcess(out, err).run(config(file, options), () -> read(file, options), devKey);
@@ -162,7 +165,7 @@ public final class AgentCommand implements Callable<Integer> {
         if (directory.isEmpty()) {
             throw new Failure(
                     Failure.MISUSE,
-                    "--new-identity needs a --data-dir: an agent without one has a new identity at each start");
+                    "--new-identity needs a --data-dir: without one, an agent gets a new identity on every start");
         }
         try {
             DiskStore.renewIdentity(Path.of(directory));
@@ -171,11 +174,10 @@ public final class AgentCommand implements Callable<Integer> {
         }
         spec.commandLine()
                 .getErr()
-                .println("murmur: the agent in " + directory
-                        + " has a new identity; leave out --new-identity at its next start");
+                .println("murmur: the agent in " + directory + " has a new identity; omit --new-identity from now on");
     }
 
-    /** Returns the settings of the options, by their path in the configuration. */
+    /** Returns the settings given as options, by configuration key. */
     private Map<String, Setting> options() {
         Map<String, Setting> options = new LinkedHashMap<>();
         set(options, "--name", name);
@@ -196,22 +198,22 @@ public final class AgentCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the settings to print. An agent with the printed configuration starts as with these options. */
-    private Map<String, String> printed(Map<String, Setting> options) throws IOException {
+    /** Returns the overrides for {@code --print-config}, so that the printed file is equivalent to these options. */
+    private Map<String, String> overrides(Map<String, Setting> options) throws IOException {
         Map<String, String> values = new LinkedHashMap<>();
         options.forEach((path, setting) -> values.put(path, setting.text()));
         if (devKey) {
-            values.put("security.keyFile", Keys.forTrials().toString());
+            values.put("security.keyFile", Keys.devKeyFile().toString());
         }
         return values;
     }
 
-    /** Returns the configuration of an agent: that of a file if there is one, of the environment, and of options. */
+    /** Merges the configuration file, if any, with the environment and the options. */
     static Config config(@Nullable Path file, Map<String, Setting> options) {
         try {
             return read(file, options);
         } catch (ConfigException e) {
-            throw wrong(e);
+            throw invalid(e);
         }
     }
 
@@ -222,26 +224,27 @@ public final class AgentCommand implements Callable<Integer> {
                 : ConfigReader.read(file, options, environment);
     }
 
-    /** Checks a configuration against this machine, and returns the result in words. */
-    private String checked(Config config) throws IOException {
+    /** Validates a configuration against this machine, and returns the line to print. */
+    private String validate(Config config) throws IOException {
         Config.Security security = config.security();
         boolean keys = !security.keys().isEmpty() || !security.keyFile().isEmpty();
         ConfigReader.unused(System.getenv())
-                .forEach((variable, why) -> spec.commandLine()
+                .forEach((variable, reason) -> spec.commandLine()
                         .getErr()
-                        .println("murmur: the variable " + variable + " sets nothing: " + why));
+                        .println("murmur: ignoring the variable " + variable + ": " + reason));
         try {
             Preflight.check(config);
             if (keys) {
                 Keys.of(config, devKey);
             }
         } catch (IllegalArgumentException | IOException e) {
-            throw wrong(e);
+            throw invalid(e);
         }
-        return "the configuration is good" + (keys || devKey ? "" : ", and names no key: a start needs one besides");
+        return "the configuration is valid"
+                + (keys || devKey ? "" : ", but has no swarm key, which the agent needs to start");
     }
 
-    private static Failure wrong(Exception why) {
-        return Failure.ofConfiguration(String.valueOf(why.getMessage()));
+    private static Failure invalid(Exception cause) {
+        return Failure.ofConfiguration(String.valueOf(cause.getMessage()));
     }
 }

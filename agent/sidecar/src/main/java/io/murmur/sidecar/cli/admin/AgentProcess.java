@@ -24,14 +24,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Runs an agent as the process. On a signal the agent leaves, and the process ends. */
+/**
+ * Runs an agent as the main task of this process. On SIGINT or SIGTERM the agent leaves the swarm and the process
+ * exits.
+ */
 final class AgentProcess {
     private static final Logger LOG = System.getLogger(AgentProcess.class.getName());
 
-    /** A signal that comes during the start waits this long for the start to finish. */
-    private static final long START_SECONDS = 10;
+    /** How long a shutdown waits for a start that is still in progress. */
+    private static final long START_TIMEOUT_SECONDS = 10;
 
-    private final SwarmLog chronicle = new SwarmLog();
+    private final SwarmLog swarmLog = new SwarmLog();
     private final Supervisor supervisor = Supervisor.of(System.getenv());
     private final CompletableFuture<Sidecar> started = new CompletableFuture<>();
     private final PrintWriter out;
@@ -43,82 +46,85 @@ final class AgentProcess {
     }
 
     /**
-     * Runs an agent. Returns only by an exception, if the agent cannot start.
+     * Runs an agent. Never returns normally, and throws if the agent cannot start.
      *
-     * @param reading reads the configuration again
+     * @param loader loads the configuration on each reload
      */
-    void run(Config config, AgentSource.Reading reading, boolean devKey) throws InterruptedException {
-        Runtime.getRuntime().addShutdownHook(new Thread(this::end));
-        HangUp.handle(() -> {
-            // a signal that comes during the start waits for the agent
+    void run(Config config, AgentSource.Loader loader, boolean devKey) throws InterruptedException {
+        Runtime.getRuntime().addShutdownHook(new Thread(this::shutDown));
+        HangUpHandler.handle(() -> {
+            // A SIGHUP during startup is deferred until the agent runs.
             var _ = started.thenAccept(AgentProcess::reload);
         });
         Sidecar sidecar;
         Console console = Console.install(err, config.log());
         try {
             ConfigReader.unused(System.getenv()).forEach(AgentProcess::warn);
-            sidecar = start(config, new AgentSource(reading, devKey, console));
+            sidecar = start(config, new AgentSource(loader, devKey, console));
             started.complete(sidecar);
         } finally {
             if (started.cancel(false)) {
-                chronicle.close();
+                swarmLog.close();
                 console.close();
             }
         }
         supervisor.ready();
         try {
-            out.println("murmur " + sidecar.node() + places(sidecar, config.api()));
+            out.println("murmur " + sidecar.node() + apiAddresses(sidecar, config.api()));
         } catch (OutputException e) {
             LOG.log(Logger.Level.WARNING, "cannot write to standard output: {0}", e.getMessage());
         }
         new CountDownLatch(1).await();
     }
 
-    /** Returns where the API is, in words; empty if it is off. */
-    private static String places(Sidecar sidecar, Config.Api api) {
+    /** Describes the API's listeners for the startup line; empty if there are none. */
+    private static String apiAddresses(Sidecar sidecar, Config.Api api) {
         ApiServer served = sidecar.api();
         String scheme = api.certificate().isEmpty() ? "http" : "https";
         return (served == null ? "" : ", API at " + scheme + ":/" + served.bound())
                 + (api.socket().isEmpty() ? "" : ", API at unix:" + api.socket());
     }
 
-    private static void warn(String variable, String why) {
-        LOG.log(Logger.Level.WARNING, "the variable {0} sets nothing: {1}", variable, why);
+    private static void warn(String variable, String reason) {
+        LOG.log(Logger.Level.WARNING, "ignoring the variable {0}: {1}", variable, reason);
     }
 
     private static void reload(Sidecar sidecar) {
         try {
             sidecar.operations().reload().now();
         } catch (OperationException e) {
-            LOG.log(Logger.Level.DEBUG, "the log has told already why the configuration stays as it was", e);
+            LOG.log(Logger.Level.DEBUG, "reload failed; the reason is already logged", e);
         }
     }
 
     private Sidecar start(Config config, AgentSource source) throws InterruptedException {
         try {
             Keyring keyring = Keys.of(config, source.devKey());
-            Sidecar sidecar = Sidecar.start(config, keyring, source, Build.VERSION, List.of(chronicle));
-            chronicle.begin(sidecar.node());
+            Sidecar sidecar = Sidecar.start(config, keyring, source, Build.VERSION, List.of(swarmLog));
+            swarmLog.begin(sidecar.node());
             return sidecar;
         } catch (StoreException | IOException | IllegalArgumentException e) {
             throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Leaves after a signal, and ends with code 0. The JDK would report a failure, and a supervisor would believe it. */
-    private void end() {
+    /**
+     * Leaves the swarm and exits with code 0. The JVM's own code after a signal would look like a failure to a
+     * supervisor.
+     */
+    private void shutDown() {
         int code = 0;
         try {
-            Sidecar sidecar = started.get(START_SECONDS, TimeUnit.SECONDS);
+            Sidecar sidecar = started.get(START_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             supervisor.stopping();
             sidecar.leave();
         } catch (CancellationException | TimeoutException e) {
-            return; // the agent did not start, which has its own exit code
+            return; // the agent did not start; keep that exit code
         } catch (ExecutionException | InterruptedException | RuntimeException e) {
-            LOG.log(Logger.Level.ERROR, "the agent did not end as it should", e);
+            LOG.log(Logger.Level.ERROR, "the agent did not shut down cleanly", e);
             code = 1;
         }
-        chronicle.close();
+        swarmLog.close();
         Runtime.getRuntime().halt(code);
     }
 }

@@ -11,20 +11,20 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of an agent that runs as the process: what the command line, the environment and the file say.
+ * Supplies a running agent with its configuration and keys, from the command line, the environment and the file.
  *
- * @param console prints the log of the process
+ * @param console the process's log output, whose level follows the configuration
  */
-record AgentSource(Reading reading, boolean devKey, Console console) implements ConfigSource {
-    /** Reads the configuration. */
+record AgentSource(Loader loader, boolean devKey, Console console) implements ConfigSource {
+    /** Loads the current configuration. */
     @FunctionalInterface
-    interface Reading {
+    interface Loader {
         Config read() throws ConfigException;
     }
 
     @Override
     public Config config() throws ConfigException {
-        return reading.read();
+        return loader.read();
     }
 
     @Override

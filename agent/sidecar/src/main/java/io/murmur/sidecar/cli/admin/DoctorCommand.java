@@ -19,100 +19,101 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         description = {
-            "Say why an agent is not in its swarm, and what to do. Ends with 0 if all is well, and else with 1.",
-            "With --config it also looks at an agent that does not run."
-        })
+            "Diagnose why an agent is not in its swarm, and suggest fixes.",
+            "With --config it also works when the agent is not running. Exits with 1 if it finds a problem."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur doctor", "  murmur doctor --config murmur.yaml"})
 public final class DoctorCommand extends ApiCommand {
     private static final String DEAD = "dead";
 
     @Option(
             names = {"-c", "--config"},
             paramLabel = "FILE",
-            description = "The agent's configuration, to look for the reason there and on this machine.")
+            description = "Also check this configuration file, and the ports, seeds and disk that it names.")
     private @Nullable Path file;
 
-    /** What is wrong, one sentence each. */
+    /** The JSON output. Each finding describes one problem. */
     record Diagnosis(boolean well, List<String> findings) {}
 
     @Override
     public Integer call() {
         List<String> findings = new ArrayList<>();
-        String well = "";
-        boolean runs = true;
+        String summary = "";
+        boolean running = true;
         try {
-            well = examine(findings);
+            summary = examine(findings);
         } catch (Failure failure) {
             if (failure.code() == Failure.MISUSE) {
                 throw failure;
             }
-            runs = failure.code() != Failure.UNREACHABLE;
+            running = failure.code() != Failure.UNREACHABLE;
             findings.add(failure.getMessage()
-                    + (file == null
-                            ? ". `murmur doctor --config FILE` looks for the reason in its configuration"
-                            : ""));
+                    + (file == null ? ". Run `murmur doctor --config FILE` to check its configuration" : ""));
         }
         if (file != null) {
-            findings.addAll(new MachineCheck(file, runs).findings());
+            findings.addAll(new MachineCheck(file, running).findings());
         }
         if (json()) {
             out().println(Json.text(new Diagnosis(findings.isEmpty(), findings)));
         } else {
-            (findings.isEmpty() ? List.of(well) : findings).forEach(out()::println);
+            (findings.isEmpty() ? List.of(summary) : findings).forEach(out()::println);
         }
         return findings.isEmpty() ? 0 : Failure.NO;
     }
 
-    /** Returns the way to the agent. Its configuration knows where its API is. */
+    /** Returns a client for the agent, at the address in its configuration if one is given. */
     private Client agent() {
         try {
             return file == null ? client() : clientAt(MachineCheck.api(ConfigReader.read(file, System.getenv())));
         } catch (ConfigException e) {
-            return client(); // the look at the configuration will say what is wrong with it
+            return client(); // MachineCheck reports the invalid configuration
         }
     }
 
-    /** Asks a running agent. Returns what to say if nothing is wrong with it. */
+    /** Adds the problems of a running agent to the findings. Returns the summary to print if there are none. */
     private String examine(List<String> findings) {
         Client client = agent();
-        String answer = client.health();
+        String response = client.health();
         HealthDocument health;
         try {
-            health = Json.read(answer, HealthDocument.class);
+            health = Json.read(response, HealthDocument.class);
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.NO, "what answers there is no Murmur agent: say --api where the agent is");
+            throw new Failure(Failure.NO, "the response is not from a Murmur agent; check --api");
         }
         VersionDocument agent = Json.read(client.get("/v1/version"), VersionDocument.class);
         MembersDocument members = Json.read(client.get("/v1/members"), MembersDocument.class);
         if (health.troubles() != null) {
             health.troubles().forEach(trouble -> findings.add(trouble.trouble() + ": " + trouble.reason()));
         }
-        String stage = stage(health, agent);
-        if (!stage.isEmpty()) {
-            findings.add(stage);
+        String problem = lifecycleFinding(health, agent);
+        if (!problem.isEmpty()) {
+            findings.add(problem);
         }
         long dead = members.members().stream()
                 .filter(member -> member.status().equals(DEAD))
                 .count();
         if (members.live() <= 1 && dead > 0) {
-            findings.add(
-                    "alone: none of the " + dead + " other members answers: they have stopped, or UDP between them and "
-                            + agent.address() + " is cut");
+            findings.add("alone: none of the " + dead
+                    + " other members responds: they have stopped, or UDP between them and " + agent.address()
+                    + " is blocked");
         }
         return "all is well: " + agent.name() + " is in a swarm of " + members.live()
                 + (members.live() > 1 ? "" : "; others join it at " + agent.address())
-                + (dead == 0 ? "" : "; dead are " + dead + " more, see `murmur members`");
+                + (dead == 0 ? "" : "; " + dead + " dead, see `murmur members`");
     }
 
-    /** Says what is wrong about the stage of its life that an agent is in; empty if nothing is. */
-    private static String stage(HealthDocument health, VersionDocument agent) {
+    /** Describes a lifecycle state that is a problem; empty if the agent is ready. */
+    private static String lifecycleFinding(HealthDocument health, VersionDocument agent) {
         return switch (health.lifecycle()) {
             case "ready" -> "";
             case "new", "joining" ->
-                "joining: " + agent.name() + " has not found its swarm yet. The others must reach it by UDP at "
+                "joining: " + agent.name()
+                        + " has not found its swarm yet. Other agents must be able to reach it over UDP at "
                         + agent.address() + " (agent.advertise)";
             case "silent" ->
-                "silent: another agent has the identity of " + agent.name() + ", so it tells nobody anything";
-            default -> health.lifecycle() + ": " + agent.name() + " is no member any more; start it again";
+                "silent: another agent has the identity of " + agent.name() + ", so it has stopped sending";
+            default -> health.lifecycle() + ": " + agent.name() + " is no longer a member; restart it";
         };
     }
 }

@@ -6,7 +6,12 @@ import io.murmur.sidecar.cli.base.Failure;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 
-@Command(name = "health", description = "Show how the agent is; ends with 0 if it is ready.")
+@Command(
+        name = "health",
+        description = {
+            "Show this agent's health.",
+            "Prints its state, its troubles (health problems) and its root hashes. Exits with 1 unless the agent is ready."
+        })
 public final class HealthCommand extends ApiCommand {
     @Override
     public Integer call() {

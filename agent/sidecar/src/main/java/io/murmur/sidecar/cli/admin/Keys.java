@@ -18,7 +18,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the keys of the swarm. */
+/** Loads the swarm's keys from the configuration, a key file or the development key. */
 public final class Keys {
     private static final Logger LOG = System.getLogger(Keys.class.getName());
 
@@ -36,11 +36,11 @@ public final class Keys {
         if (!devKey) {
             throw new Failure(
                     Failure.MISUSE,
-                    "an agent needs its swarm's key: set security.keys or security.keyFile (a key file is made by"
-                            + " `(umask 077; head -c 32 /dev/urandom | base64 > swarm.key)`), or try it out with --dev-key");
+                    "an agent needs its swarm's key: set security.keys or security.keyFile (create a key file with"
+                            + " `(umask 077; head -c 32 /dev/urandom | base64 > swarm.key)`), or use --dev-key for development");
         }
-        Path file = forTrials();
-        LOG.log(Logger.Level.WARNING, "the key in {0} is for trials, not for a swarm that matters", file);
+        Path file = devKeyFile();
+        LOG.log(Logger.Level.WARNING, "using the development key in {0}; do not use it in production", file);
         return keyring(swarm, lines(file), file.toString());
     }
 
@@ -52,7 +52,10 @@ public final class Keys {
         }
     }
 
-    /** Returns the file with the keys of a configuration; null if it has none, or the file for trials cannot be made. */
+    /**
+     * Returns the key file in use; null if the keys are inline, there are none, or the development key cannot be
+     * created.
+     */
     static @Nullable KeyFile file(Config config, boolean devKey) {
         Config.Security security = config.security();
         if (!security.keys().isEmpty()) {
@@ -61,22 +64,22 @@ public final class Keys {
         try {
             return !security.keyFile().isEmpty()
                     ? new KeyFile(Path.of(security.keyFile()))
-                    : devKey ? new KeyFile(forTrials()) : null;
+                    : devKey ? new KeyFile(devKeyFile()) : null;
         } catch (IOException e) {
             return null;
         }
     }
 
-    /** Returns the file with the key for trials, and creates it if need be. */
-    static Path forTrials() throws IOException {
-        // the JDK takes user.home from the account, whatever HOME says
-        Path file = forTrials(System.getenv().getOrDefault("HOME", ""), System.getProperty("user.home"));
-        make(file);
+    /** Returns the development key's file, creating it if necessary. */
+    static Path devKeyFile() throws IOException {
+        // The JDK derives user.home from the account and ignores HOME.
+        Path file = devKeyFile(System.getenv().getOrDefault("HOME", ""), System.getProperty("user.home"));
+        createDevKey(file);
         return file;
     }
 
-    /** Earlier releases use the account's key whatever HOME says, so an existing one is not replaced by a new one. */
-    static Path forTrials(String home, String account) {
+    /** Prefers the key under HOME, unless only the account's home has one: earlier releases always used that key. */
+    static Path devKeyFile(String home, String account) {
         Path ofAccount = Path.of(account, ".murmur", "dev.key");
         Path ofHome = home.isEmpty() ? ofAccount : Path.of(home, ".murmur", "dev.key");
         return !Files.exists(ofHome) && Files.exists(ofAccount) ? ofAccount : ofHome;
@@ -91,11 +94,11 @@ public final class Keys {
         }
     }
 
-    /** Refuses a key file that is open to others. */
+    /** Rejects a key file whose permissions are too open. */
     public static void refuseOpen(Path file) throws IOException {
-        String flaw = SecretFile.flaw(file);
-        if (!flaw.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "the key file " + flaw);
+        String problem = SecretFile.flaw(file);
+        if (!problem.isEmpty()) {
+            throw new Failure(Failure.MISUSE, "the key file " + problem);
         }
     }
 
@@ -103,38 +106,38 @@ public final class Keys {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
-    /** Makes a key for trials unless there is one. If several agents start at once, all use the key of the first. */
-    static void make(Path file) throws IOException {
+    /** Creates a development key unless one exists. Agents that start concurrently all get the same key. */
+    static void createDevKey(Path file) throws IOException {
         if (Files.exists(file)) {
             return;
         }
         Files.createDirectories(file.getParent());
-        FileAttribute<?>[] privately = posix(file)
+        FileAttribute<?>[] ownerOnly = posix(file)
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
                 }
                 : new FileAttribute<?>[0];
-        Path whole = Files.createTempFile(file.getParent(), "dev", ".key", privately);
+        Path temporary = Files.createTempFile(file.getParent(), "dev", ".key", ownerOnly);
         try {
-            Files.writeString(whole, Keyring.generate(new SecureRandom()) + "\n");
-            publish(whole, file);
+            Files.writeString(temporary, Keyring.generate(new SecureRandom()) + "\n");
+            publish(temporary, file);
         } finally {
-            Files.deleteIfExists(whole);
+            Files.deleteIfExists(temporary);
         }
     }
 
     /**
-     * Gives a finished file its name by a link, which fails if the name is taken. A move could replace a file that another
-     * agent has just made.
+     * Publishes a complete file with a hard link, which fails if the target exists. A move could overwrite a key that
+     * another agent has just created.
      */
-    private static void publish(Path whole, Path file) throws IOException {
+    private static void publish(Path temporary, Path file) throws IOException {
         try {
-            Files.createLink(file, whole);
+            Files.createLink(file, temporary);
         } catch (FileAlreadyExistsException e) {
-            LOG.log(Logger.Level.DEBUG, "another agent was quicker, and made {0}", file);
+            LOG.log(Logger.Level.DEBUG, "another agent created {0} first", file);
         } catch (UnsupportedOperationException | FileSystemException e) {
-            // this file system has no links, so agents that start at the same moment may get different keys
-            Files.move(whole, file);
+            // Without hard links, agents that start concurrently may get different keys.
+            Files.move(temporary, file);
         }
     }
 }

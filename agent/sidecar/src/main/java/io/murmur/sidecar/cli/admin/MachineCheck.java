@@ -22,107 +22,112 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Looks for what keeps an agent with a configuration from its swarm, without the agent. */
+/**
+ * Checks a configuration and this machine for anything that would keep an agent from joining its swarm. Needs no
+ * running agent.
+ */
 final class MachineCheck {
-    /** With less room on its disk, an agent may soon not save any more. */
-    private static final long ROOM_MIB = 64;
+    /** With less free disk space, an agent may soon be unable to save. */
+    private static final long FREE_MIB_MIN = 64;
 
-    private static final int PATIENCE_MILLIS = 300;
+    private static final int PROBE_TIMEOUT_MILLIS = 300;
 
     private final Path file;
-    private final boolean runs;
+    private final boolean running;
     private final List<String> findings = new ArrayList<>();
 
     /**
-     * Looks at a configuration.
+     * Prepares a check of a configuration file.
      *
-     * @param runs whether the agent runs, so that its ports are taken
+     * @param running whether the agent is running, in which case its ports are expected to be in use
      */
-    MachineCheck(Path file, boolean runs) {
+    MachineCheck(Path file, boolean running) {
         this.file = file;
-        this.runs = runs;
+        this.running = running;
     }
 
-    /** Returns where a command on this machine reaches the API of an agent with a configuration. */
+    /** Returns the address at which a local command reaches the configured API. */
     static String api(Config config) {
         Config.Api api = config.api();
         if (!api.socket().isEmpty() && (!api.enabled() || Files.isWritable(Path.of(api.socket())))) {
             return SocketTransport.SCHEME + api.socket();
         }
-        boolean everywhere = Set.of("0.0.0.0", "::").contains(api.bind().host());
-        String there = everywhere ? "127.0.0.1" : api.bind().host();
+        boolean wildcard = Set.of("0.0.0.0", "::").contains(api.bind().host());
+        String host = wildcard ? "127.0.0.1" : api.bind().host();
         return (api.certificate().isEmpty() ? "http://" : "https://")
-                + new HostPort(there, api.bind().port());
+                + new HostPort(host, api.bind().port());
     }
 
-    /** Returns what is wrong, one sentence each. */
+    /** Runs the checks and returns one finding for each problem. */
     List<String> findings() {
         try {
-            look(ConfigReader.read(file, System.getenv()));
+            check(ConfigReader.read(file, System.getenv()));
         } catch (ConfigException e) {
             e.problems().forEach(problem -> findings.add("configuration: " + problem));
         }
         return findings;
     }
 
-    private void look(Config config) {
+    private void check(Config config) {
         try {
             Preflight.check(config);
             Keys.of(config, false);
         } catch (IllegalArgumentException | IOException | Failure e) {
             findings.add("configuration: " + e.getMessage());
         }
-        if (!runs) {
-            port("agent.bind", config.agent().bind(), place -> new DatagramSocket(place));
+        if (!running) {
+            checkPort("agent.bind", config.agent().bind(), address -> new DatagramSocket(address));
             if (config.api().enabled()) {
-                port("api.bind", config.api().bind(), place -> bound(place));
+                checkPort("api.bind", config.api().bind(), address -> bound(address));
             }
         }
-        config.agent().join().forEach(this::seed);
+        config.agent().join().forEach(this::checkSeed);
         if (!config.store().dataDir().isEmpty()) {
-            disk(Path.of(config.store().dataDir()).toAbsolutePath());
+            checkDisk(Path.of(config.store().dataDir()).toAbsolutePath());
         }
     }
 
-    /** Binds an address. */
     @FunctionalInterface
     private interface Binding {
-        Closeable bind(InetSocketAddress place) throws IOException;
+        Closeable bind(InetSocketAddress address) throws IOException;
     }
 
-    private static ServerSocket bound(InetSocketAddress place) throws IOException {
+    private static ServerSocket bound(InetSocketAddress address) throws IOException {
         ServerSocket socket = new ServerSocket();
-        socket.setReuseAddress(true); // connections that have just ended do not count
-        socket.bind(place);
+        socket.setReuseAddress(true); // ignore connections in TIME_WAIT
+        socket.bind(address);
         return socket;
     }
 
-    private void port(String knob, HostPort place, Binding binding) {
+    private void checkPort(String key, HostPort address, Binding binding) {
         try {
-            binding.bind(place.resolve()).close();
+            binding.bind(address.resolve()).close();
         } catch (IOException e) {
-            findings.add(knob + ": " + place + " cannot be used (" + e.getMessage()
-                    + "): stop the program that has it, or set another");
+            findings.add(key + ": " + address + " cannot be bound (" + e.getMessage()
+                    + "): stop the program that uses it, or choose another address");
         }
     }
 
-    private void seed(HostPort seed) {
+    private void checkSeed(HostPort seed) {
         try {
-            List<InetSocketAddress> places = seed.resolveAll();
-            if (places.stream().allMatch(MachineCheck::isRefused)) {
-                findings.add("agent.join: no agent runs at " + seed + ": start it, or name another");
+            List<InetSocketAddress> addresses = seed.resolveAll();
+            if (addresses.stream().allMatch(MachineCheck::isRefused)) {
+                findings.add("agent.join: no agent runs at " + seed + ": start it, or use another seed");
             }
         } catch (UnknownHostException e) {
-            findings.add("agent.join: there is no address for the name " + seed.host()
-                    + ": mend the name, or wait until its agents run");
+            findings.add("agent.join: cannot resolve " + seed.host()
+                    + ": correct the name, or wait until its agents are running");
         }
     }
 
-    /** Returns whether a machine says that nobody receives there. A seed never answers a datagram without the key. */
-    private static boolean isRefused(InetSocketAddress place) {
+    /**
+     * Returns whether a probe shows that nothing listens there. Silence proves nothing: a seed ignores datagrams
+     * without the key.
+     */
+    private static boolean isRefused(InetSocketAddress address) {
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(place);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.connect(address);
+            socket.setSoTimeout(PROBE_TIMEOUT_MILLIS);
             socket.send(new DatagramPacket(new byte[1], 1));
             socket.receive(new DatagramPacket(new byte[1], 1));
             return false;
@@ -135,18 +140,18 @@ final class MachineCheck {
         }
     }
 
-    private void disk(Path folder) {
-        Path there = folder;
-        while (!Files.exists(there) && there.getParent() != null) {
-            there = there.getParent();
+    private void checkDisk(Path directory) {
+        Path existing = directory;
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
         }
         try {
-            long room = Files.getFileStore(there).getUsableSpace() >> 20;
-            if (room < ROOM_MIB) {
-                findings.add("store.dataDir: the disk of " + there + " has only " + room + " MiB left: free some");
+            long freeMib = Files.getFileStore(existing).getUsableSpace() >> 20;
+            if (freeMib < FREE_MIB_MIN) {
+                findings.add("store.dataDir: the disk of " + existing + " has only " + freeMib + " MiB free");
             }
         } catch (IOException e) {
-            findings.add("store.dataDir: the disk of " + there + " does not answer: " + e.getMessage());
+            findings.add("store.dataDir: cannot read the free space of " + existing + ": " + e.getMessage());
         }
     }
 }

@@ -8,8 +8,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "reload",
         description = {
-            "Have the agent read its configuration and its keys again.",
-            "Says what is in force now, and what needs a restart."
+            "Reload the agent's configuration and keys.",
+            "Lists the changed settings that were applied, and those that require a restart."
         })
 public final class ReloadCommand extends ApiCommand {
     @Override
@@ -20,13 +20,13 @@ public final class ReloadCommand extends ApiCommand {
 
     private static void print(ReloadDocument reloaded, PrintWriter out) {
         if (reloaded.taken().isEmpty() && reloaded.restart().isEmpty()) {
-            out.println("nothing has changed");
+            out.println("no changes");
         }
         if (!reloaded.taken().isEmpty()) {
-            out.println("in force now: " + String.join(", ", reloaded.taken()));
+            out.println("applied: " + String.join(", ", reloaded.taken()));
         }
         if (!reloaded.restart().isEmpty()) {
-            out.println("needs a restart: " + String.join(", ", reloaded.restart()));
+            out.println("restart required: " + String.join(", ", reloaded.restart()));
         }
     }
 }

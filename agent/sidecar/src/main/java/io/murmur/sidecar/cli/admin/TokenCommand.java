@@ -23,33 +23,37 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "token",
         description = {
-            "Make a token for the API of agents, and print it once.",
-            "The file gets a line with its hash. Agents that have the file as api.tokens take the token within seconds."
-        })
+            "Create an API token.",
+            "Prints the token once, and appends its hash to the tokens file. Agents that use this file as api.tokens accept the token within seconds."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = "  murmur token billing write --file murmur.tokens > billing.token")
 public final class TokenCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "The owner of the token, such as ada or billing.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "The token's owner, such as ada or billing.")
     private String name = "";
 
-    @Parameters(index = "1", paramLabel = "ROLE", description = "What it may do: read, write or admin.")
+    @Parameters(index = "1", paramLabel = "ROLE", description = "The token's role: read, write or admin.")
     private String role = "";
 
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "The agents' file with tokens (default: murmur.tokens, here).")
+            description = "The tokens file (default: murmur.tokens in the current directory).")
     private Path file = Path.of("murmur.tokens");
 
     @Override
     public Integer call() {
         if (!Tokens.isName(name)) {
-            throw new Failure(Failure.MISUSE, "a name has up to 64 letters, digits, and any of . _ @ -");
+            throw new Failure(Failure.MISUSE, "NAME must be at most 64 letters, digits or any of . _ @ -");
         }
         String token = Tokens.make(new SecureRandom());
         add(Tokens.line(name, role(), token));
-        spec.commandLine().getErr().println("murmur: keep this token, it is not shown again; its hash is in " + file);
+        spec.commandLine()
+                .getErr()
+                .println("murmur: save this token, it will not be shown again; its hash is in " + file);
         spec.commandLine().getOut().println(token);
         return 0;
     }
@@ -58,21 +62,21 @@ public final class TokenCommand implements Callable<Integer> {
         try {
             return AccessRole.parse(role);
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.MISUSE, "a role is read, write or admin, and not " + role);
+            throw new Failure(Failure.MISUSE, "ROLE must be read, write or admin, not " + role);
         }
     }
 
-    /** Adds a line, unless the file has anything but tokens in it. */
+    /** Appends a line, after checking that the file is a valid tokens file. */
     private void add(String line) {
         try {
             if (Files.notExists(file)) {
-                Files.createFile(file, forOwner());
+                Files.createFile(file, permissions());
             }
             var _ = Tokens.read(file);
             byte[] content = Files.readAllBytes(file);
             String before = TextFile.decode(content);
-            String end = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
-            Files.writeString(file, end + line + "\n", TextFile.charset(content), StandardOpenOption.APPEND);
+            String separator = before.isEmpty() || before.endsWith("\n") ? "" : "\n";
+            Files.writeString(file, separator + line + "\n", TextFile.charset(content), StandardOpenOption.APPEND);
         } catch (FileSystemException e) {
             throw new Failure(Failure.MISUSE, "cannot write " + file + ": " + OutFile.reason(e));
         } catch (IOException e) {
@@ -80,8 +84,8 @@ public final class TokenCommand implements Callable<Integer> {
         }
     }
 
-    /** Agents refuse a file that others may write, whatever the user's mask is. */
-    private FileAttribute<?>[] forOwner() {
+    /** Sets permissions regardless of the umask, because agents reject a file that others can write. */
+    private FileAttribute<?>[] permissions() {
         return file.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----"))

@@ -7,7 +7,7 @@ import io.murmur.telemetry.vocabulary.Build;
 import java.io.PrintWriter;
 import picocli.CommandLine.Command;
 
-@Command(name = "version", description = "Show the version of this program and that of the agent.")
+@Command(name = "version", description = "Show the versions of this program and of the agent.")
 public final class VersionCommand extends ApiCommand {
     @Override
     public Integer call() {

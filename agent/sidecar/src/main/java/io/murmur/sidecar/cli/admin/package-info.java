@@ -1,4 +1,4 @@
-/** The commands that run, check and administer an agent. */
+/** Commands that run, diagnose and administer an agent. */
 @NullMarked
 package io.murmur.sidecar.cli.admin;
 

@@ -11,9 +11,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The base of all commands that call the API of a running agent. */
+/** The base class of commands that call a running agent's API. */
 public abstract class ApiCommand implements Callable<Integer> {
-    private static final String USUAL = "http://127.0.0.1:7947";
+    private static final String DEFAULT_ADDRESS = "http://127.0.0.1:7947";
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -21,38 +21,38 @@ public abstract class ApiCommand implements Callable<Integer> {
     @Option(
             names = "--api",
             paramLabel = "URL",
-            defaultValue = "${env:MURMUR_API:-" + USUAL + "}",
+            defaultValue = "${env:MURMUR_API:-" + DEFAULT_ADDRESS + "}",
             description =
-                    "Where the agent's API is: an address, https://HOST:PORT or unix:FILE (default: ${DEFAULT-VALUE}).")
+                    "The agent's API: HOST:PORT, an http:// or https:// URL, or unix:FILE. Overrides MURMUR_API (default: ${DEFAULT-VALUE}).")
     private String api = "";
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "The file with your token, where the API asks for one (default: the variable MURMUR_TOKEN).")
+            description = "The file that contains your API token (default: the token in MURMUR_TOKEN).")
     private @Nullable Path tokenFile;
 
     @Option(
             names = "--ca",
             paramLabel = "FILE",
-            description = "For https: the certificates of the authorities to trust (default: the variable MURMUR_CA, or"
-                    + " else the authorities that this machine trusts).")
+            description =
+                    "The CA certificates to trust for HTTPS (default: the file in MURMUR_CA, or else the system's).")
     private @Nullable String authorities;
 
-    @Option(names = "--json", description = "Print JSON, as the API answers it.")
+    @Option(names = "--json", description = "Print the API's JSON response.")
     private boolean json;
 
-    /** Returns where an agent's API is if no option says it. */
+    /** Returns the API address to use without {@code --api}. */
     public static String address(Map<String, String> environment) {
-        return environment.getOrDefault("MURMUR_API", USUAL);
+        return environment.getOrDefault("MURMUR_API", DEFAULT_ADDRESS);
     }
 
-    /** Returns the file with the authorities to trust if no option says it; empty if there is none. */
+    /** Returns the CA file to use without {@code --ca}; empty if there is none. */
     public static String authorities(Map<String, String> environment) {
         return environment.getOrDefault("MURMUR_CA", "");
     }
 
-    /** Returns the token to send if no option says it; empty if there is none. */
+    /** Returns the token to use without {@code --token-file}; empty if there is none. */
     public static String token(Map<String, String> environment) {
         return TextFile.withoutMark(environment.getOrDefault("MURMUR_TOKEN", ""))
                 .strip();
@@ -66,14 +66,14 @@ public abstract class ApiCommand implements Callable<Integer> {
         return new Client(address, token(), authorities == null ? authorities(System.getenv()) : authorities);
     }
 
-    /** Calls an agent that is at an address unless the user says another one. */
+    /** Returns a client for {@code address}, unless {@code --api} or {@code MURMUR_API} overrides it. */
     public Client clientAt(String address) {
-        boolean said = spec.commandLine().getParseResult().hasMatchedOption("--api")
+        boolean overridden = spec.commandLine().getParseResult().hasMatchedOption("--api")
                 || System.getenv().containsKey("MURMUR_API");
-        return said ? client() : client(address);
+        return overridden ? client() : client(address);
     }
 
-    /** A token is never an argument, because everybody on a machine can see the arguments of its processes. */
+    /** A token is never an argument, because every local user can read a process's arguments. */
     private String token() {
         return tokenFile == null
                 ? token(System.getenv())
@@ -88,23 +88,23 @@ public abstract class ApiCommand implements Callable<Integer> {
         return (Output) spec.commandLine().getOut();
     }
 
-    /** Prints an answer as JSON, or for people. */
-    public <T> T show(String answer, Class<T> type, Shape<T> forPeople) {
-        T document = Json.read(answer, type);
+    /** Prints a response, as JSON with {@code --json} and otherwise as text, and returns it parsed. */
+    public <T> T show(String response, Class<T> type, Shape<T> printer) {
+        T document = Json.read(response, type);
         if (json) {
-            out().println(answer);
+            out().println(response);
         } else {
-            forPeople.print(document, out());
+            printer.print(document, out());
         }
         return document;
     }
 
-    /** Reads a file that an agent is to get as it is. */
+    /** Reads a file to send to the agent unchanged. */
     public static byte[] content(Path file) {
         return new InputFile(file.toString()).bytes();
     }
 
-    /** Formats a document for people. */
+    /** Prints a document in human-readable form. */
     public interface Shape<T> {
         void print(T document, PrintWriter out);
     }

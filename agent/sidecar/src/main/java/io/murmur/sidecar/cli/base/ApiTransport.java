@@ -7,37 +7,37 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Carries requests to an agent, and its answers back. */
+/** Sends HTTP requests to an agent, over TCP or a Unix socket. */
 interface ApiTransport {
     /**
-     * A request.
+     * An HTTP request.
      *
-     * @param body null where there is none
-     * @param patience how long to wait for the answer; zero for as long as it takes
+     * @param body null if there is none
+     * @param timeout how long to wait for the response; zero waits indefinitely
      */
-    record Request(String method, String path, @Nullable Bytes body, Map<String, String> headers, Duration patience) {}
+    record Request(String method, String path, @Nullable Bytes body, Map<String, String> headers, Duration timeout) {}
 
     /**
-     * An answer.
+     * An HTTP response.
      *
-     * @param tag of the entry; empty if there is none
-     * @param body may go on until it is closed
+     * @param etag the ETag header; empty if there is none
+     * @param body may be an endless stream; the caller must close it
      */
-    record Response(int status, String tag, InputStream body) {}
+    record Response(int status, String etag, InputStream body) {}
 
     /**
-     * Asks an agent.
+     * Sends a request and returns once the response headers have arrived.
      *
-     * @throws java.net.SocketTimeoutException if it takes too long
-     * @throws IllegalArgumentException if there is no such address
+     * @throws java.net.SocketTimeoutException if the request times out
+     * @throws IllegalArgumentException if the API address is invalid
      */
-    Response ask(Request question) throws IOException;
+    Response send(Request request) throws IOException;
 
     /**
-     * Returns the way to an API.
+     * Returns the transport for an API address.
      *
-     * @param api {@code http://}, {@code https://} or {@code unix:} and where it is
-     * @param authorities the file with the certificates to trust for HTTPS; empty for those that this machine trusts
+     * @param api starts with {@code http://}, {@code https://} or {@code unix:}
+     * @param authorities the file of CA certificates to trust for HTTPS; empty for the system's
      */
     static ApiTransport to(String api, String authorities) {
         return api.startsWith(SocketTransport.SCHEME)

@@ -22,48 +22,49 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the API of an agent. Throws a {@link Failure} with a message if there is no good answer. */
+/** The command line's client for an agent's API. An error response or a connection error throws a {@link Failure}. */
 public final class Client {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** Allows for a long value that another agent has to send first. */
-    private static final Duration FETCH_PATIENCE = Duration.ofSeconds(40);
+    /** Allows time to fetch a large value from another agent. */
+    private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(40);
 
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(10);
 
-    private final ApiTransport courier;
+    private final ApiTransport transport;
     private final String base;
     private final String token;
 
     /**
-     * Calls one agent.
+     * Creates a client for one agent.
      *
-     * @param api the address of its API; {@code http://} may be left out
-     * @param token that it asks for; empty if there is none
+     * @param api the API's address; {@code http://} is optional
+     * @param token the bearer token; empty for none
      * @param authorities see {@link ApiTransport#to}
      */
     public Client(String api, String token, String authorities) {
         String address = api.contains("://") || api.startsWith(SocketTransport.SCHEME) ? api : "http://" + api;
         this.base = address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
-        this.courier = ApiTransport.to(base, authorities);
+        this.transport = ApiTransport.to(base, authorities);
         if (token.chars().anyMatch(character -> character <= ' ')) {
             throw new Failure(
-                    Failure.MISUSE, "a token is one word; this may be the file of the agent, and not your token");
+                    Failure.MISUSE,
+                    "a token cannot contain whitespace; is this the agent's tokens file rather than your token?");
         }
         this.token = token;
     }
 
-    /** Escapes a key or a parameter for a URL. */
+    /** Percent-encodes a path segment or a query parameter. */
     public static String escaped(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Returns a parameter with each of some values. */
+    /** Returns {@code &name=value} for each value. */
     public static String repeated(String name, List<String> values) {
         return values.stream().map(value -> "&" + name + "=" + escaped(value)).collect(Collectors.joining());
     }
 
-    /** Returns the path of an entry that the whole swarm shares. */
+    /** Returns the path of an entry in the swarm scope. */
     public static String entry(String key) {
         return "/v1/entries/" + escaped(key) + "?scope=swarm";
     }
@@ -72,23 +73,23 @@ public final class Client {
         return get(path, Duration.ZERO);
     }
 
-    /** Returns what an agent says of its health, good or bad. */
+    /** Returns the health document, whether or not the agent is healthy. */
     public String health() {
-        Response answer = ask("GET", "/v1/health", null, Map.of(), PATIENCE);
-        byte[] body = read(answer);
-        if (answer.status() != 200 && answer.status() != 503) {
-            throw failure(answer.status(), body);
+        Response response = send("GET", "/v1/health", null, Map.of(), TIMEOUT);
+        byte[] body = read(response);
+        if (response.status() != 200 && response.status() != 503) {
+            throw failure(response.status(), body);
         }
         return text(body);
     }
 
     public byte[] bytes(String path) {
-        return good(ask("GET", path, null, Map.of("Accept", "application/octet-stream"), FETCH_PATIENCE));
+        return requireSuccess(send("GET", path, null, Map.of("Accept", "application/octet-stream"), FETCH_TIMEOUT));
     }
 
-    /** An answer that may take a while, since the agent waits for something. */
+    /** Sends a GET that the agent may block for up to {@code wait}. */
     public String get(String path, Duration wait) {
-        return text(good(ask("GET", path, null, Map.of(), PATIENCE.plus(wait))));
+        return text(requireSuccess(send("GET", path, null, Map.of(), TIMEOUT.plus(wait))));
     }
 
     public String post(String path, byte[] body) {
@@ -96,102 +97,104 @@ public final class Client {
     }
 
     public String post(String path, byte[] body, Duration wait) {
-        return text(good(ask("POST", path, body, Map.of(), PATIENCE.plus(wait))));
+        return text(requireSuccess(send("POST", path, body, Map.of(), TIMEOUT.plus(wait))));
     }
 
     /** Writes an entry and returns its version. */
     public String put(String path, byte[] value) {
-        Response answer = ask("PUT", path, value, Map.of(), PATIENCE);
-        good(answer);
-        return answer.tag().replace("\"", "");
+        Response response = send("PUT", path, value, Map.of(), TIMEOUT);
+        requireSuccess(response);
+        return response.etag().replace("\"", "");
     }
 
     public String put(String path, byte[] body, Map<String, String> headers) {
-        return text(good(ask("PUT", path, body, headers, PATIENCE)));
+        return text(requireSuccess(send("PUT", path, body, headers, TIMEOUT)));
     }
 
     public String put(String path, byte[] body, Duration wait) {
-        return text(good(ask("PUT", path, body, Map.of(), PATIENCE.plus(wait))));
+        return text(requireSuccess(send("PUT", path, body, Map.of(), TIMEOUT.plus(wait))));
     }
 
     public String delete(String path, Map<String, String> headers) {
-        return text(good(ask("DELETE", path, null, headers, PATIENCE)));
+        return text(requireSuccess(send("DELETE", path, null, headers, TIMEOUT)));
     }
 
-    /** Returns an answer that goes on until it is closed. */
+    /** Opens a stream without a read timeout. The caller must close it. */
     public InputStream stream(String path, String lastId) {
         return stream(path, lastId, Duration.ZERO);
     }
 
-    /** Opens a stream whose reads time out after some silence. A Unix socket cannot be cut, and has no timeout. */
+    /**
+     * Opens a stream whose reads time out after {@code idleTimeout}. Unix sockets cannot be partitioned, so they have
+     * no timeout.
+     */
     public InputStream stream(String path, String lastId, Duration idleTimeout) {
         Duration timeout = base.startsWith("unix:") ? Duration.ZERO : idleTimeout;
         Map<String, String> headers = lastId.isEmpty() ? Map.of() : Map.of("Last-Event-ID", lastId);
-        Response answer = ask("GET", path, null, headers, timeout);
-        if (answer.status() != 200) {
-            throw failure(answer.status(), read(answer));
+        Response response = send("GET", path, null, headers, timeout);
+        if (response.status() != 200) {
+            throw failure(response.status(), read(response));
         }
-        return answer.body();
+        return response.body();
     }
 
     /**
-     * Posts nothing, and copies a long answer as it arrives. Returns its length.
+     * Sends an empty POST and streams the response to {@code out}. Returns the number of bytes.
      *
      * @throws IOException only if {@code out} fails
      */
     public long download(String path, OutputStream out) throws IOException {
-        Response answer = ask("POST", path, new byte[0], Map.of(), DOWNLOAD_TIMEOUT);
-        if (answer.status() != 200) {
-            throw failure(answer.status(), read(answer));
+        Response response = send("POST", path, new byte[0], Map.of(), DOWNLOAD_TIMEOUT);
+        if (response.status() != 200) {
+            throw failure(response.status(), read(response));
         }
-        try (InputStream body = answer.body()) {
+        try (InputStream body = response.body()) {
             long length = 0;
-            for (byte[] part = readPart(body); part.length > 0; part = readPart(body)) {
-                out.write(part);
-                length += part.length;
+            for (byte[] chunk = readChunk(body); chunk.length > 0; chunk = readChunk(body)) {
+                out.write(chunk);
+                length += chunk.length;
             }
             return length;
         }
     }
 
-    private byte[] readPart(InputStream body) {
+    private byte[] readChunk(InputStream body) {
         try {
             return body.readNBytes(64 << 10);
         } catch (IOException e) {
-            throw new Failure(Failure.UNREACHABLE, "the agent at " + base + " has stopped sending");
+            throw new Failure(Failure.UNREACHABLE, "the agent at " + base + " stopped sending the response");
         }
     }
 
-    private Response ask(
-            String method, String path, byte @Nullable [] body, Map<String, String> headers, Duration patience) {
+    private Response send(
+            String method, String path, byte @Nullable [] body, Map<String, String> headers, Duration timeout) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         if (!token.isEmpty()) {
             all.put("Authorization", "Bearer " + token);
         }
         try {
-            return courier.ask(new Request(method, path, body == null ? null : Bytes.of(body), all, patience));
+            return transport.send(new Request(method, path, body == null ? null : Bytes.of(body), all, timeout));
         } catch (IOException e) {
             throw failure(e);
         } catch (IllegalArgumentException e) {
             throw new Failure(
                     Failure.MISUSE,
-                    "not an address of an API: " + base
-                            + ", expected http://host:port, https://host:port or unix:FILE");
+                    "invalid API address " + base + ", expected http://host:port, https://host:port or unix:FILE");
         }
     }
 
-    private byte[] read(Response answer) {
-        try (InputStream body = answer.body()) {
+    private byte[] read(Response response) {
+        try (InputStream body = response.body()) {
             return body.readAllBytes();
         } catch (IOException e) {
             throw failure(e);
         }
     }
 
-    private byte[] good(Response answer) {
-        byte[] body = read(answer);
-        if (answer.status() >= 300) {
-            throw failure(answer.status(), body);
+    private byte[] requireSuccess(Response response) {
+        byte[] body = read(response);
+        if (response.status() >= 300) {
+            throw failure(response.status(), body);
         }
         return body;
     }
@@ -205,39 +208,39 @@ public final class Client {
             return new Failure(
                     Failure.NO,
                     token.isEmpty()
-                            ? "the API asks for a token: set MURMUR_TOKEN, or name the file with yours by --token-file"
-                            : "the agent does not know this token");
+                            ? "the API requires a token: set MURMUR_TOKEN or use --token-file"
+                            : "the agent does not recognise this token");
         }
         try {
             Problem problem = Json.read(text(body), Problem.class);
             return new Failure(problem);
         } catch (IllegalArgumentException e) {
-            return new Failure(Failure.NO, "the API answered " + status + ", is this a Murmur agent?");
+            return new Failure(Failure.NO, "unexpected HTTP status " + status + "; is this a Murmur agent?");
         }
     }
 
-    private Failure failure(IOException why) {
-        return switch (why) {
-            case SocketTimeoutException _, ClosedChannelException _ -> // the second is a Unix socket that took too long
-                new Failure(Failure.UNREACHABLE, "the agent at " + base + " does not answer in time");
-            case AccessDeniedException _ -> new Failure(Failure.NO, "this user may not use " + base);
+    private Failure failure(IOException cause) {
+        return switch (cause) {
+            case SocketTimeoutException _, ClosedChannelException _ -> // a Unix socket is closed on timeout
+                new Failure(Failure.UNREACHABLE, "timed out waiting for the agent at " + base);
+            case AccessDeniedException _ -> new Failure(Failure.NO, "permission denied: " + base);
             case SSLException _ ->
                 new Failure(
                         Failure.UNREACHABLE,
-                        "no secure connection to " + base + " (" + tlsReason(why)
-                                + "); --ca names the authority of the agent's certificate");
+                        "TLS connection to " + base + " failed (" + tlsReason(cause)
+                                + "); use --ca to trust the CA of the agent's certificate");
             default ->
                 new Failure(
                         Failure.UNREACHABLE,
-                        "no agent answers at " + base + "; start one with `murmur agent`, or say --api where it is");
+                        "cannot connect to an agent at " + base + "; start one with `murmur agent`, or set --api");
         };
     }
 
-    /** The JDK's message for an unknown authority consists of its class names. */
-    private static String tlsReason(IOException why) {
-        boolean untrusted = why.getCause() instanceof CertificateException
-                && String.valueOf(why.getMessage()).contains("PKIX");
-        Throwable root = why;
+    /** The JDK's message for an untrusted certificate is mostly class names, so this uses the root cause. */
+    private static String tlsReason(IOException cause) {
+        boolean untrusted = cause.getCause() instanceof CertificateException
+                && String.valueOf(cause.getMessage()).contains("PKIX");
+        Throwable root = cause;
         while (untrusted && root.getCause() != null) {
             root = root.getCause();
         }

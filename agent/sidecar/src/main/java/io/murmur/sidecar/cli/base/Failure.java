@@ -4,18 +4,18 @@ import io.murmur.sidecar.http.Problem;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Ends a command without success, with a message and an exit code. */
+/** Aborts a command with a message and an exit code. */
 public final class Failure extends RuntimeException {
-    /** The answer is no. */
+    /** The result is negative, or the agent rejected the request. */
     public static final int NO = 1;
-    /** The command was used wrongly. */
+    /** The arguments or the configuration are invalid. */
     public static final int MISUSE = 2;
-    /** No agent answers. */
+    /** The agent is unreachable, or the ledger has no quorum. */
     public static final int UNREACHABLE = 3;
     /** The output could not be written. */
     public static final int UNWRITABLE = 4;
 
-    /** The only kind of failure whose message has several lines, one for each mistake. */
+    /** The only kind of failure with a multi-line message, one line for each error. */
     private static final String CONFIGURATION = "configuration";
 
     private final int code;
@@ -25,7 +25,10 @@ public final class Failure extends RuntimeException {
         this(code, message, "");
     }
 
-    /** Makes the failure for an agent's refusal. A ledger without a quorum has not said no, so scripts get another code. */
+    /**
+     * Converts an error response. Without a quorum the ledger has not rejected the request, so scripts get a different
+     * exit code.
+     */
     Failure(Problem problem) {
         this(
                 Stream.of("no-quorum", "outcome-unknown")
@@ -42,12 +45,15 @@ public final class Failure extends RuntimeException {
         this.type = type;
     }
 
-    /** Makes the failure for the mistakes in a configuration, which come one a line. */
-    public static Failure ofConfiguration(String mistakes) {
-        return new Failure(MISUSE, "the configuration is wrong\n" + mistakes, type(CONFIGURATION));
+    /** Returns the failure for an invalid configuration, given one error on each line. */
+    public static Failure ofConfiguration(String errors) {
+        return new Failure(MISUSE, "invalid configuration\n" + errors, type(CONFIGURATION));
     }
 
-    /** Returns the lines to print. In other messages a line break belongs to a key or a name, and gets escaped. */
+    /**
+     * Returns the lines to print. Except in configuration errors, a line break is part of a key or name, and is
+     * escaped.
+     */
     public List<String> lines() {
         String message = String.valueOf(getMessage());
         return is(CONFIGURATION) ? message.lines().toList() : List.of(message);
@@ -57,7 +63,7 @@ public final class Failure extends RuntimeException {
         return "urn:murmur:problem:" + kind;
     }
 
-    /** Returns whether an agent has answered with this kind of problem. */
+    /** Returns whether the agent responded with this problem type. */
     public boolean is(String kind) {
         return type(kind).equals(type);
     }

@@ -15,11 +15,11 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Asks agents over TCP, with or without TLS. The JDK has a newer client, but that one takes half a second to start, and people
- * type these commands all day.
+ * HTTP or HTTPS over TCP. It uses {@link HttpURLConnection} because the JDK's newer client adds half a second to every
+ * command's startup.
  */
 final class HttpTransport implements ApiTransport {
-    private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     private final String base;
     private final String authorities;
@@ -31,40 +31,40 @@ final class HttpTransport implements ApiTransport {
     }
 
     @Override
-    public Response ask(Request question) throws IOException {
-        HttpURLConnection connection = open(question);
+    public Response send(Request request) throws IOException {
+        HttpURLConnection connection = open(request);
         try {
             int status = connection.getResponseCode();
-            String tag = connection.getHeaderField("ETag");
+            String etag = connection.getHeaderField("ETag");
             InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream();
-            return new Response(status, tag == null ? "" : tag, body == null ? InputStream.nullInputStream() : body);
+            return new Response(status, etag == null ? "" : etag, body == null ? InputStream.nullInputStream() : body);
         } catch (HttpRetryException e) {
-            // the JDK would send the body again with a password
+            // In streaming mode the JDK throws on a 401, since it cannot resend the body.
             return new Response(e.responseCode(), "", InputStream.nullInputStream());
         }
     }
 
-    private HttpURLConnection open(Request question) throws IOException {
-        URI address = URI.create(base + question.path());
+    private HttpURLConnection open(Request request) throws IOException {
+        URI address = URI.create(base + request.path());
         if (authorities.isEmpty() && "https".equalsIgnoreCase(address.getScheme())) {
             TrustedCertificates.addThoseOfTheMachine();
         }
         if (address.getHost() == null
                 || !(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
-            throw new IllegalArgumentException("no address of an API: " + base);
+            throw new IllegalArgumentException("invalid API address " + base);
         }
         if (!authorities.isEmpty() && connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(trusting(Path.of(authorities)));
         }
-        connection.setRequestMethod(question.method());
+        connection.setRequestMethod(request.method());
         connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout((int) CONNECT_PATIENCE.toMillis());
-        connection.setReadTimeout((int) question.patience().toMillis());
-        question.headers().forEach(connection::setRequestProperty);
-        if (question.body() != null) {
-            byte[] body = question.body().toArray();
+        connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
+        connection.setReadTimeout((int) request.timeout().toMillis());
+        request.headers().forEach(connection::setRequestProperty);
+        if (request.body() != null) {
+            byte[] body = request.body().toArray();
             connection.setDoOutput(true);
-            connection.setFixedLengthStreamingMode(body.length); // it is not sent a second time by itself
+            connection.setFixedLengthStreamingMode(body.length); // streaming mode prevents automatic retries
             try (OutputStream out = connection.getOutputStream()) {
                 out.write(body);
             }
@@ -76,7 +76,8 @@ final class HttpTransport implements ApiTransport {
         try {
             return TrustedCertificates.in(authorities).getSocketFactory();
         } catch (IOException | GeneralSecurityException e) {
-            throw new Failure(Failure.MISUSE, "cannot trust the authorities in " + authorities + ": " + e.getMessage());
+            throw new Failure(
+                    Failure.MISUSE, "cannot load the CA certificates in " + authorities + ": " + e.getMessage());
         }
     }
 }

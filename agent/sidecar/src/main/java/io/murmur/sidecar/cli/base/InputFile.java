@@ -12,9 +12,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * A file that a user names on the command line. Every method throws a {@link Failure} that names the file.
+ * A file named on the command line. Read errors throw a {@link Failure} that names the file.
  *
- * @param name its path, or {@code -} for standard input
+ * @param name the path, or {@code -} for standard input
  */
 public record InputFile(String name) {
     /** Returns the exact content. */
@@ -35,23 +35,23 @@ public record InputFile(String name) {
         }
     }
 
-    /** Reads JSON in which no field may be unknown. The place is this file, or a line of it. */
-    public static <T> T parse(Object place, String json, Class<T> type) {
+    /** Parses JSON and rejects unknown fields. Errors are prefixed with {@code source}, a file or a line in one. */
+    public static <T> T parse(Object source, String json, Class<T> type) {
         try {
             return Json.readStrictly(json, type);
         } catch (JsonException e) {
-            throw new Failure(Failure.MISUSE, place + ": " + e.getMessage());
+            throw new Failure(Failure.MISUSE, source + ": " + e.getMessage());
         }
     }
 
-    /** Returns why a file cannot be used. The messages of these exceptions are mostly just its name. */
-    public static String reason(IOException why) {
-        return switch (why) {
-            case NoSuchFileException _ -> "there is no such file";
-            case AccessDeniedException _ -> "this user may not read it";
+    /** Describes a read error. The messages of most file exceptions contain only the path. */
+    public static String reason(IOException cause) {
+        return switch (cause) {
+            case NoSuchFileException _ -> "no such file";
+            case AccessDeniedException _ -> "permission denied";
             case EncodingException e -> e.about("the file");
             case FileSystemException e when e.getReason() != null -> String.valueOf(e.getReason());
-            default -> String.valueOf(why.getMessage());
+            default -> String.valueOf(cause.getMessage());
         };
     }
 

@@ -1,12 +1,11 @@
 package io.murmur.sidecar.cli.base;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A file that a command writes because its user asked for it. */
+/** Writes a file named on the command line. */
 public final class OutFile {
     private OutFile() {}
 
@@ -18,11 +17,10 @@ public final class OutFile {
         }
     }
 
-    public static String reason(IOException why) {
-        return switch (why) {
-            case NoSuchFileException _ -> "there is no such folder";
-            case AccessDeniedException _ -> "this user may not write it";
-            default -> InputFile.reason(why);
+    public static String reason(IOException cause) {
+        return switch (cause) {
+            case NoSuchFileException _ -> "no such directory";
+            default -> InputFile.reason(cause);
         };
     }
 }

@@ -37,24 +37,24 @@ public final class Output extends PrintWriter {
         this.terminal = terminal;
     }
 
-    /** Returns standard output. It bypasses {@code System.out}, which hides errors. */
+    /** Returns standard output. It bypasses {@code System.out}, which swallows errors. */
     public static Output standard() {
         return new Output(new FileOutputStream(FileDescriptor.out), StandardOutput::isTerminal);
     }
 
-    /** Returns an output that prints text to a writer, and so never fails. Raw bytes go to {@code System.out}. */
+    /** Wraps a {@link PrintWriter}, which never reports a failed write. Raw bytes go to {@code System.out}. */
     public static Output to(PrintWriter writer) {
         return new Output(writer, System.out, () -> false);
     }
 
-    /** Prints a value and a line feed. A pipe or file gets its text unchanged. */
+    /** Prints a value and a line feed. Control characters are escaped only on a terminal. */
     public void printValue(byte[] value) {
         String shown = Documents.forPeople(value);
         String escaped = ControlCharacters.escapeKeepingLayout(shown);
         emit((escaped.equals(shown) || terminal.getAsBoolean() ? escaped : shown).concat("\n"));
     }
 
-    /** Prints bytes and nothing else. A pipe or file gets them unchanged. */
+    /** Prints raw bytes without a line feed. Control characters are escaped only on a terminal. */
     public void printRaw(byte[] value) {
         String decoded = new String(value, StandardCharsets.UTF_8);
         String escaped = ControlCharacters.escapeKeepingLayout(decoded);

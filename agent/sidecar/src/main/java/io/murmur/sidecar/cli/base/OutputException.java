@@ -1,6 +1,9 @@
 package io.murmur.sidecar.cli.base;
 
-/** Ends a command whose output cannot be written. It is not a {@link Failure}, because some commands catch those and retry. */
+/**
+ * Aborts a command whose output cannot be written. It is not a {@link Failure}, because some commands catch those and
+ * retry.
+ */
 public final class OutputException extends RuntimeException {
     OutputException(String reason) {
         super(reason, null, false, false);

@@ -7,19 +7,16 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 
-/** How people see what is in the files of an authority. */
+/** Formats untrusted text, agent ids and timestamps for display. */
 public final class Shown {
     private Shown() {}
 
-    /**
-     * One line of a text that a stranger wrote. Characters that steer a terminal, or turn the direction of writing, could
-     * show another text.
-     */
+    /** Flattens untrusted text to one line. Control and bidirectional characters could otherwise spoof the output. */
     public static String line(String text) {
         return text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ");
     }
 
-    /** The id of the agent with a public key, as {@code murmur members} shows it. */
+    /** Returns the id of the agent with this public key, as {@code murmur members} shows it. */
     public static String id(Bytes key) {
         byte[] bytes = key.toArray();
         return HexFormat.of()
@@ -28,7 +25,7 @@ public final class Shown {
                         .prefix());
     }
 
-    /** A moment in UTC. */
+    /** Formats epoch milliseconds in UTC, to the second. */
     public static String time(long millis) {
         return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
     }

@@ -14,48 +14,48 @@ import java.net.SocketTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 
-/** The body of an answer that comes from a socket. */
+/** An HTTP response from a Unix socket, whose body is read as a stream. */
 final class SocketResponse extends InputStream {
     private static final int PART_BYTES = 8_192;
 
     private final EmbeddedChannel http;
     private final SocketChannel connection;
     private final int status;
-    private final String tag;
+    private final String etag;
     private ByteBuf part = Unpooled.EMPTY_BUFFER;
     private boolean ended;
 
-    /** Waits for the beginning of the answer. */
+    /** Blocks until the response headers have arrived. */
     SocketResponse(EmbeddedChannel http, SocketChannel connection) throws IOException {
         this.http = http;
         this.connection = connection;
         if (!(next() instanceof HttpResponse head) || head.decoderResult().isFailure()) {
-            throw new IOException("the answer is not HTTP");
+            throw new IOException("the response is not HTTP");
         }
         status = head.status().code();
-        tag = head.headers().get(HttpHeaderNames.ETAG, "");
+        etag = head.headers().get(HttpHeaderNames.ETAG, "");
     }
 
     int status() {
         return status;
     }
 
-    /** Returns the tag of the entry; empty if there is none. */
-    String tag() {
-        return tag;
+    /** Returns the ETag header; empty if there is none. */
+    String etag() {
+        return etag;
     }
 
-    /** Returns the next piece of the answer. Waits until there is one. */
+    /** Blocks until the next part of the response is decoded. */
     private Object next() throws IOException {
         Object next = http.readInbound();
         while (next == null) {
             ByteBuf bytes = Unpooled.buffer(PART_BYTES);
             try {
                 if (bytes.writeBytes(connection, PART_BYTES) < 0) {
-                    throw new EOFException("the answer ended too early");
+                    throw new EOFException("the response is truncated");
                 }
             } catch (ClosedChannelException e) {
-                throw new SocketTimeoutException("the answer took too long");
+                throw new SocketTimeoutException("the response timed out");
             }
             http.writeInbound(bytes);
             next = http.readInbound();

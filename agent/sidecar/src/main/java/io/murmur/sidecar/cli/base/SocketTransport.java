@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Asks an agent by its Unix socket, which the JDK's HTTP client cannot. Each request has a connection of its own. */
+/** HTTP over a Unix socket, which the JDK's clients do not support. Each request opens its own connection. */
 public final class SocketTransport implements ApiTransport {
     public static final String SCHEME = "unix:";
 
@@ -32,21 +32,21 @@ public final class SocketTransport implements ApiTransport {
     }
 
     @Override
-    public Response ask(Request question) throws IOException {
+    public Response send(Request request) throws IOException {
         if (Files.exists(file) && !Files.isWritable(file)) {
             throw new AccessDeniedException(file.toString());
         }
         SocketChannel connection = SocketChannel.open(UnixDomainSocketAddress.of(file));
-        if (!question.patience().isZero()) {
+        if (!request.timeout().isZero()) {
             var _ = new CompletableFuture<Void>()
-                    .completeOnTimeout(null, question.patience().toMillis(), TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(null, request.timeout().toMillis(), TimeUnit.MILLISECONDS)
                     .thenRun(() -> close(connection));
         }
         try {
             EmbeddedChannel http = new EmbeddedChannel(new HttpClientCodec());
-            write(question, http, connection);
-            SocketResponse answer = new SocketResponse(http, connection);
-            return new Response(answer.status(), answer.tag(), answer);
+            write(request, http, connection);
+            SocketResponse response = new SocketResponse(http, connection);
+            return new Response(response.status(), response.etag(), response);
         } catch (IOException | RuntimeException e) {
             connection.close();
             throw e;
@@ -57,23 +57,23 @@ public final class SocketTransport implements ApiTransport {
         try {
             connection.close();
         } catch (IOException e) {
-            throw new IllegalStateException("a socket can be closed", e);
+            throw new IllegalStateException("cannot close the socket", e);
         }
     }
 
-    private static void write(Request question, EmbeddedChannel http, SocketChannel connection) throws IOException {
-        byte[] body = question.body() == null ? new byte[0] : question.body().toArray();
-        FullHttpRequest request = new DefaultFullHttpRequest(
+    private static void write(Request request, EmbeddedChannel http, SocketChannel connection) throws IOException {
+        byte[] body = request.body() == null ? new byte[0] : request.body().toArray();
+        FullHttpRequest message = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1,
-                HttpMethod.valueOf(question.method()),
-                question.path(),
+                HttpMethod.valueOf(request.method()),
+                request.path(),
                 Unpooled.wrappedBuffer(body));
-        question.headers().forEach(request.headers()::set);
-        request.headers()
+        request.headers().forEach(message.headers()::set);
+        message.headers()
                 .set(HttpHeaderNames.HOST, "localhost")
                 .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        HttpUtil.setContentLength(request, body.length);
-        http.writeOutbound(request);
+        HttpUtil.setContentLength(message, body.length);
+        http.writeOutbound(message);
         for (ByteBuf part = http.readOutbound(); part != null; part = http.readOutbound()) {
             for (ByteBuffer bytes : part.nioBuffers()) {
                 while (bytes.hasRemaining()) {

@@ -12,7 +12,10 @@ import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** What the JDK does not report about file descriptor 1. The first native call is slow, so commands ask only when they must. */
+/**
+ * Native queries about file descriptor 1 that the JDK does not offer. The first native call is slow, so commands avoid
+ * them where possible.
+ */
 public final class StandardOutput {
     private static final int DESCRIPTOR = 1;
 
@@ -26,12 +29,15 @@ public final class StandardOutput {
 
     private StandardOutput() {}
 
-    /** Returns whether it is a terminal. {@code System.console()} would require standard input to be one too. */
+    /**
+     * Returns whether standard output is a terminal. {@code System.console()} would require standard input to be one
+     * too.
+     */
     static boolean isTerminal() {
         return call("isatty", FunctionDescriptor.of(JAVA_INT, JAVA_INT), DESCRIPTOR) == 1;
     }
 
-    /** Ends the process once the reader of its pipe is gone. A quiet watch would not notice before its next write. */
+    /** Exits the process once the pipe's reader has gone. An idle watch would not notice until its next write. */
     public static void exitWhenReaderIsGone() {
         Thread.ofPlatform().daemon().name("murmur-stdout").start(() -> {
             if (awaitHangUp()) {

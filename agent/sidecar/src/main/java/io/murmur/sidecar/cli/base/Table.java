@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A table with headings, for people. */
+/** A text table with a header row and aligned columns. */
 public final class Table {
     private final List<List<String>> rows = new ArrayList<>();
 
@@ -15,7 +15,7 @@ public final class Table {
     }
 
     public Table row(String... cells) {
-        // escaped here already, so that the widths are right
+        // Escape before measuring, so that the columns line up.
         rows.add(Stream.of(cells).map(ControlCharacters::escape).toList());
         return this;
     }

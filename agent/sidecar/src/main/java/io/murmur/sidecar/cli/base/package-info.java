@@ -1,4 +1,4 @@
-/** What all commands share: the API client, output and exit codes. */
+/** What all commands share: the API client, input, output and exit codes. */
 @NullMarked
 package io.murmur.sidecar.cli.base;
 

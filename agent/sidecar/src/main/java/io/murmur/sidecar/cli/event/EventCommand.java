@@ -1,57 +1,52 @@
 package io.murmur.sidecar.cli.event;
 
+import io.murmur.sidecar.cli.base.AgentFilter;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.EventStream;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Shown;
-import io.murmur.sidecar.cli.base.TagText;
 import io.murmur.sidecar.event.EventDocuments.EventDocument;
 import io.murmur.sidecar.http.Json;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "event", description = "Tell the agents that run an event, or follow the events for this agent.")
+@Command(
+        name = "event",
+        description = {
+            "Broadcast an event to the running agents, or follow the events that this agent receives.",
+            "Each agent receives an event at most once. Agents that start later do not receive it."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur event deploy v1.2 --where role=web", "  murmur event --watch deploy"})
 public final class EventCommand extends ApiCommand {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "What the event is about.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "The event's name.")
     private @Nullable String name;
 
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "TEXT",
-            description = "What to tell with it, up to 512 bytes.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "TEXT", description = "The payload, up to 512 bytes.")
     private @Nullable String payload;
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Only to agents of this zone, and of those within it.")
-    private @Nullable String zone;
-
-    @Option(
-            names = "--where",
-            paramLabel = "TAG",
-            description = "Only to agents with such a tag: role=worker, or role!=worker.")
-    private List<String> where = new ArrayList<>();
+    @Mixin
+    private AgentFilter filter = new AgentFilter();
 
     @Option(
             names = "--watch",
-            description = "Follow events until interrupted. With a NAME only those that are called so.")
+            description = "Print events as they arrive, until interrupted. With NAME, only events with that name.")
     private boolean watch;
 
-    @Option(names = "--count", paramLabel = "N", description = "With --watch: end after so many events.")
+    @Option(names = "--count", paramLabel = "N", description = "With --watch, exit after N events.")
     private @Nullable Long count;
 
     @Override
     public Integer call() throws IOException {
         if (watch) {
-            if (payload != null || zone != null || !where.isEmpty()) {
-                throw new Failure(Failure.MISUSE, "--watch sends nothing: leave out TEXT, --zone and --where");
+            if (payload != null || !filter.parameters().isEmpty()) {
+                throw new Failure(Failure.MISUSE, "--watch cannot be used with TEXT, --zone or --where");
             }
             follow(count == null ? Long.MAX_VALUE : count);
             return 0;
@@ -60,8 +55,7 @@ public final class EventCommand extends ApiCommand {
             throw new Failure(
                     Failure.MISUSE, name == null ? "event needs a NAME, or --watch" : "--count needs --watch");
         }
-        String wanted = (zone == null ? "" : "&zone=" + Client.escaped(zone)) + TagText.parameters(where);
-        String path = "/v1/events/" + Client.escaped(name) + wanted.replaceFirst("&", "?");
+        String path = "/v1/events/" + Client.escaped(name) + filter.parameters().replaceFirst("&", "?");
         byte[] body = (payload == null ? "" : payload).getBytes(StandardCharsets.UTF_8);
         show(
                 client().post(path, body),
@@ -70,28 +64,19 @@ public final class EventCommand extends ApiCommand {
         return 0;
     }
 
-    private void follow(long most) throws IOException {
+    private void follow(long limit) throws IOException {
         String path = "/v1/events" + (name == null ? "" : "?name=" + Client.escaped(name));
-        try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(client().stream(path, ""), StandardCharsets.UTF_8))) {
-            String kind = "";
-            long left = most;
-            String line;
-            while (left > 0 && (line = lines.readLine()) != null) {
-                if (line.startsWith("event: ")) {
-                    kind = line.substring(7);
-                } else if (line.startsWith("data: ") && kind.equals("event")) {
-                    left--;
-                    String data = line.substring(6);
-                    out().println(json() ? data : words(Json.read(data, EventDocument.class)));
-                } else if (line.startsWith("data: ") && kind.equals("reset")) {
-                    out().println(json() ? line.substring(6) : "reset: events were missed");
-                }
+        EventStream.follow(client().stream(path, ""), limit, (type, data) -> {
+            if (type.equals("event")) {
+                out().println(json() ? data : format(Json.read(data, EventDocument.class)));
+            } else if (type.equals("reset")) {
+                out().println(json() ? data : "reset: events were missed");
             }
-        }
+            return type.equals("event");
+        });
     }
 
-    private static String words(EventDocument event) {
+    private static String format(EventDocument event) {
         return Shown.line(event.name() + " " + event.content()) + "  (from " + event.owner() + " after "
                 + event.delayMillis() + " ms)";
     }

@@ -1,4 +1,4 @@
-/** The commands for events and queries. */
+/** Commands for events and queries. */
 @NullMarked
 package io.murmur.sidecar.cli.event;
 

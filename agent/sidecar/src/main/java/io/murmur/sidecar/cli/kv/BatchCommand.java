@@ -15,21 +15,25 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "batch",
-        description =
-                "Write and delete several entries together: all of them, or none. Each line is one change in JSON: {\"key\":\"a\",\"value\":\"1\"} or {\"key\":\"b\",\"delete\":true}. A JSON array of changes works too.")
+        description = {
+            "Write and delete several entries atomically.",
+            "The input has one JSON change per line, such as {\"key\":\"a\",\"value\":\"1\"} or {\"key\":\"b\",\"delete\":true}. A JSON array of changes also works."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur batch changes.json", "  echo '{\"key\":\"a\",\"value\":\"1\"}' | murmur batch"})
 public final class BatchCommand extends ApiCommand {
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
             defaultValue = "-",
-            description = "The file with the changes, - for standard input (default: ${DEFAULT-VALUE}).")
+            description = "The file of changes, or - for standard input (default: ${DEFAULT-VALUE}).")
     private String file = "-";
 
     @Override
     public Integer call() {
         List<WantedChange> changes = changes(new InputFile(file));
         if (changes.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "there are no changes: write one a line, in JSON");
+            throw new Failure(Failure.MISUSE, "the batch is empty: expected one JSON change per line");
         }
         show(
                 client().post("/v1/entries", Json.bytes(new ChangesDocument(changes))),

@@ -4,18 +4,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options for the condition of a write. Only one of them can be used. */
+/** The mutually exclusive preconditions of a write. */
 final class ConditionOptions {
     @Option(
             names = "--if-match",
             paramLabel = "VERSION",
-            description = "Only if this is the version of the entry that the agent holds.")
+            description = "Write only if this agent's copy of the entry has this version.")
     private @Nullable String version;
 
-    @Option(names = "--if-absent", description = "Only if the agent holds no entry with this key.")
+    @Option(names = "--if-absent", description = "Write only if this agent has no entry with this key.")
     private boolean absent;
 
-    /** Returns the options as headers of the API. */
+    /** Returns the precondition as request headers. */
     Map<String, String> headers() {
         return version != null
                 ? Map.of("If-Match", '"' + version + '"')

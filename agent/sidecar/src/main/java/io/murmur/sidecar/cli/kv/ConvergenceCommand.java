@@ -8,23 +8,28 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "convergence", description = "Estimate how far the swarm agrees on a key, from gossip alone.")
+@Command(
+        name = "convergence",
+        description = {
+            "Estimate how far a write has spread.",
+            "The estimate comes from the gossip that this agent has already received."
+        })
 public final class ConvergenceCommand extends ApiCommand {
-    @Parameters(paramLabel = "KEY")
+    @Parameters(paramLabel = "KEY", description = "The key that was written.")
     private String key = "";
 
     @Mixin
-    private ScopeOption scoped = new ScopeOption();
+    private ScopeOption scope = new ScopeOption();
 
     @Mixin
     private OwnerOptions writers = new OwnerOptions();
 
     @Override
     public Integer call() {
-        String answer =
-                client().get("/v1/convergence/" + Client.escaped(key) + "?" + scoped.parameter() + writers.parameter());
+        String response =
+                client().get("/v1/convergence/" + Client.escaped(key) + "?" + scope.parameter() + writers.parameter());
         show(
-                answer,
+                response,
                 ConvergenceDocument.class,
                 (found, out) -> out.println(String.format(
                         Locale.ROOT,

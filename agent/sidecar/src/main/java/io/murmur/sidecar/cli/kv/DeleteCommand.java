@@ -16,36 +16,38 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "delete",
-        description = "Delete an entry, or all whose keys begin in some way, wherever their scope reaches.")
+        description = {
+            "Delete an entry, or all entries with a prefix.",
+            "The deletion spreads to every agent in the scope."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur delete greeting", "  murmur delete --prefix cache/"})
 public final class DeleteCommand extends ApiCommand {
-    @Parameters(paramLabel = "KEY", arity = "0..1", description = "The key; or see --prefix.")
+    @Parameters(paramLabel = "KEY", arity = "0..1", description = "The key to delete, unless --prefix is given.")
     private @Nullable String key;
 
-    @Option(
-            names = "--prefix",
-            paramLabel = "TEXT",
-            description = "Delete all keys that begin so. Name it again for others.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Delete all keys with this prefix. Repeatable.")
     private List<String> prefixes = List.of();
 
     @Mixin
-    private ScopeOption scoped = new ScopeOption();
+    private ScopeOption scope = new ScopeOption();
 
     @Mixin
     private WritersOptions writers = new WritersOptions();
 
     @Mixin
-    private CopiesOptions copied = new CopiesOptions();
+    private CopiesOptions copies = new CopiesOptions();
 
     @Option(
             names = "--if-match",
             paramLabel = "VERSION",
-            description = "Only if this is the version of the entry that the agent holds.")
+            description = "Delete only if this agent's copy of the entry has this version.")
     private @Nullable String version;
 
     @Override
     public Integer call() {
         if ((key == null) == prefixes.isEmpty()) {
-            throw new Failure(Failure.MISUSE, "delete needs a KEY or --prefix, one of the two");
+            throw new Failure(Failure.MISUSE, "delete needs either a KEY or --prefix");
         }
         if (key == null) {
             deleteAll();
@@ -55,12 +57,12 @@ public final class DeleteCommand extends ApiCommand {
         return 0;
     }
 
-    /** Deletes keys until none is left. One request does not take them all if there are many. */
+    /** Repeats the request until no key is left, because each request deletes a limited number. */
     private void deleteAll() {
-        if (version != null || !copied.parameter().isEmpty()) {
+        if (version != null || !copies.parameter().isEmpty()) {
             throw new Failure(Failure.MISUSE, "--prefix cannot be used with --if-match or --copies");
         }
-        String path = "/v1/entries?" + scoped.parameter() + writers.parameter() + Client.repeated("prefix", prefixes);
+        String path = "/v1/entries?" + scope.parameter() + writers.parameter() + Client.repeated("prefix", prefixes);
         int deleted = 0;
         boolean more = true;
         while (more) {
@@ -73,11 +75,11 @@ public final class DeleteCommand extends ApiCommand {
     }
 
     private void delete(String name) {
-        String path = "/v1/entries/" + Client.escaped(name) + "?" + scoped.parameter() + writers.parameter()
-                + copied.parameter();
-        String answer = client().delete(path, version == null ? Map.of() : Map.of("If-Match", '"' + version + '"'));
+        String path = "/v1/entries/" + Client.escaped(name) + "?" + scope.parameter() + writers.parameter()
+                + copies.parameter();
+        String response = client().delete(path, version == null ? Map.of() : Map.of("If-Match", '"' + version + '"'));
         show(
-                answer,
+                response,
                 EntryDocument.class,
                 (entry, out) -> out.println(entry.label() + " deleted, version " + entry.version()));
     }

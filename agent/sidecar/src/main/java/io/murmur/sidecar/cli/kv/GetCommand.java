@@ -10,31 +10,33 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         description = {
-            "Read an entry.",
-            "A value that is no text is printed in Base64 behind \"base64:\", and so is a text that begins so itself."
-        })
+            "Print an entry's value.",
+            "A binary value is printed in Base64 after the prefix \"base64:\", and so is text that starts with that prefix. Exits with 1 if the key does not exist."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur get greeting", "  murmur get logo --raw > logo.png", "  murmur get status --of ben"})
 public final class GetCommand extends ApiCommand {
-    @Parameters(paramLabel = "KEY")
+    @Parameters(paramLabel = "KEY", description = "The key to read.")
     private String key = "";
 
-    @Option(names = "--raw", description = "Print the value's bytes and nothing else.")
+    @Option(names = "--raw", description = "Print the exact bytes of the value, without Base64 or a line feed.")
     private boolean raw;
 
     @Mixin
-    private ScopeOption scoped = new ScopeOption();
+    private ScopeOption scope = new ScopeOption();
 
     @Mixin
     private OwnerOptions writers = new OwnerOptions();
 
     @Override
     public Integer call() {
-        String path = "/v1/entries/" + Client.escaped(key) + "?" + scoped.parameter() + writers.parameter();
+        String path = "/v1/entries/" + Client.escaped(key) + "?" + scope.parameter() + writers.parameter();
         if (raw) {
             out().printRaw(client().bytes(path));
         } else if (json()) {
             out().println(client().get(path));
         } else {
-            // the document of a long value does not contain the value itself
+            // The JSON document omits a large value, so fetch the bytes.
             out().printValue(client().bytes(path));
         }
         return 0;

@@ -13,28 +13,35 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "list", description = "List the entries of a scope in the order of their keys.")
+@Command(
+        name = "list",
+        description = "List the entries of a scope in key order.",
+        footerHeading = "%nExamples:%n",
+        footer = "  murmur list --prefix config/ --limit 20")
 public final class ListCommand extends ApiCommand {
-    private static final int VALUE_SHOWN_MAX = 60;
+    private static final int VALUE_WIDTH_MAX = 60;
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys that begin so. Name it again for others.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix. Repeatable.")
     private List<String> prefixes = List.of();
 
-    @Option(names = "--limit", paramLabel = "N", description = "Entries at most (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--limit", paramLabel = "N", description = "List at most N entries (default: ${DEFAULT-VALUE}).")
     private int limit = 100;
 
-    @Option(names = "--after", paramLabel = "NEXT", description = "Go on after a page, by its \"next\".")
+    @Option(
+            names = "--after",
+            paramLabel = "NEXT",
+            description = "Continue from the cursor that the previous page returned (\"next\" in JSON).")
     private String after = "";
 
     @Mixin
-    private ScopeOption scoped = new ScopeOption();
+    private ScopeOption scope = new ScopeOption();
 
     @Mixin
     private WritersOptions writers = new WritersOptions();
 
     @Override
     public Integer call() {
-        String path = "/v1/entries?limit=" + limit + "&" + scoped.parameter() + writers.parameter()
+        String path = "/v1/entries?limit=" + limit + "&" + scope.parameter() + writers.parameter()
                 + Client.repeated("prefix", prefixes)
                 + (after.isEmpty() ? "" : "&after=" + Client.escaped(after));
         show(client().get(path), EntriesDocument.class, this::print);
@@ -43,15 +50,15 @@ public final class ListCommand extends ApiCommand {
 
     private void print(EntriesDocument page, PrintWriter out) {
         WriterNames names = new WriterNames(client());
-        boolean someAreOwned = page.entries().stream().anyMatch(entry -> entry.writers() != null);
-        Table table = someAreOwned
+        boolean anyOwned = page.entries().stream().anyMatch(entry -> entry.writers() != null);
+        Table table = anyOwned
                 ? new Table("KEY", "VALUE", "SCOPE", "WRITTEN", "OWNER", "ONLY BY")
                 : new Table("KEY", "VALUE", "SCOPE", "WRITTEN", "OWNER");
         for (EntryDocument entry : page.entries()) {
             List<String> only = entry.writers();
             table.row(
                     entry.label(),
-                    shortened(entry.content()),
+                    truncate(entry.content()),
                     entry.scope(),
                     Instant.ofEpochMilli(entry.writtenMillis()).toString(),
                     names.of(List.of(entry.owner())),
@@ -63,8 +70,8 @@ public final class ListCommand extends ApiCommand {
         }
     }
 
-    private static String shortened(String value) {
+    private static String truncate(String value) {
         String line = ControlCharacters.escape(value);
-        return line.length() <= VALUE_SHOWN_MAX ? line : line.substring(0, VALUE_SHOWN_MAX - 1) + "…";
+        return line.length() <= VALUE_WIDTH_MAX ? line : line.substring(0, VALUE_WIDTH_MAX - 1) + "…";
     }
 }

@@ -4,9 +4,12 @@ import io.murmur.sidecar.cli.base.Failure;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The same options for commands that read, which can also name a single owner. */
+/** Adds {@code --of} for commands that read an owned key. */
 final class OwnerOptions extends WritersOptions {
-    @Option(names = "--of", paramLabel = "AGENT", description = "The owner of the key, by name or id.")
+    @Option(
+            names = "--of",
+            paramLabel = "AGENT",
+            description = "Select the key that AGENT owns. AGENT is a name or an id.")
     private @Nullable String owner;
 
     @Override
@@ -14,7 +17,7 @@ final class OwnerOptions extends WritersOptions {
     String chosen() {
         String writers = super.chosen();
         if (owner != null && writers != null) {
-            throw new Failure(Failure.MISUSE, "--of names one owner and --writers several; use one of the two");
+            throw new Failure(Failure.MISUSE, "--of cannot be used with --writers");
         }
         return owner == null ? writers : owner;
     }

@@ -23,48 +23,58 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "proof", description = "Prove what the agent's state holds at a key, or that it holds nothing.")
+@Command(
+        name = "proof",
+        description = {
+            "Get a Merkle proof that an entry is present or absent, and optionally verify it.",
+            "Exits with 1 if verification fails."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur proof greeting --verify", "  murmur proof greeting --under swarm --root \"$TRUSTED_ROOT\""})
 public final class ProofCommand extends ApiCommand {
     private static final Pattern IDENTITIES = Pattern.compile("\\p{XDigit}{32}(,\\p{XDigit}{32})*");
 
-    /** The roots that a proof can lead to. */
+    /** The root hash that a proof leads to. */
     enum Root {
         STATE,
         SWARM
     }
 
-    @Parameters(paramLabel = "KEY")
+    @Parameters(paramLabel = "KEY", description = "The key to prove.")
     private String key = "";
 
-    @Option(names = "--verify", description = "Check the proof here, as a stranger would: with nothing but hashing.")
+    @Option(names = "--verify", description = "Verify the proof locally, against the root hash that the agent reports.")
     private boolean verify;
 
-    @Option(names = "--root", paramLabel = "HEX", description = "The root to check against, from somebody you trust.")
+    @Option(
+            names = "--root",
+            paramLabel = "HEX",
+            description = "Verify the proof against this root hash, obtained from a source that you trust.")
     private @Nullable String root;
 
     @Mixin
-    private ScopeOption scoped = new ScopeOption();
+    private ScopeOption scope = new ScopeOption();
 
     @Mixin
     private OwnerOptions writers = new OwnerOptions();
 
     @Option(
             names = "--under",
+            paramLabel = "ROOT",
             description =
-                    "Prove it under the root of the agent's state, or under the swarm root, which is the same in all"
-                            + " groups: ${COMPLETION-CANDIDATES} (default: STATE).")
+                    "The root that the proof leads to: state, this agent's own, or swarm, which is the same in all groups (default: state).")
     private Root under = Root.STATE;
 
     @Override
     public Integer call() {
-        String answer = client().get("/v1/proofs/" + Client.escaped(key) + "?" + scoped.parameter()
+        String response = client().get("/v1/proofs/" + Client.escaped(key) + "?" + scope.parameter()
                 + writers.parameter() + "&under=" + under.name().toLowerCase(Locale.ROOT));
-        ProofDocument proof = show(answer, ProofDocument.class, ProofCommand::print);
+        ProofDocument proof = show(response, ProofDocument.class, ProofCommand::print);
         if (!verify && root == null) {
             return 0;
         }
         ProofCheck.Finding finding =
-                ProofCheck.check(scoped.scope(), claimed(proof), proof.proof(), proof.entry(), trusted(proof));
+                ProofCheck.check(scope.scope(), expectedKey(proof), proof.proof(), proof.entry(), trustedRoot(proof));
         if (!json()) {
             out().println(finding.words());
         }
@@ -72,12 +82,12 @@ public final class ProofCommand extends ApiCommand {
     }
 
     /**
-     * Returns the key that the proof must be about. If the user names the writers by their identities, it is known here. Else the
-     * identities come from the agent, and are printed for the user to compare.
+     * Returns the full key that the proof must cover. If the user gave the writers' identities, it is computed locally.
+     * Otherwise the identities come from the agent, and are printed for the user to check.
      */
-    private byte[] claimed(ProofDocument proof) {
+    private byte[] expectedKey(ProofDocument proof) {
         byte[] named = key.getBytes(StandardCharsets.UTF_8);
-        if (!writers.areGiven()) {
+        if (!writers.isOwned()) {
             return named;
         }
         String chosen = writers.chosen();
@@ -86,15 +96,15 @@ public final class ProofCommand extends ApiCommand {
                     Stream.of(chosen.split(",")).map(Writer::parse).toList();
             return OwnedName.of(identities, named).key();
         }
-        byte[] whole = whole(proof);
-        OwnedName owned = OwnedName.read(whole);
+        byte[] fullKey = fullKey(proof);
+        OwnedName owned = OwnedName.read(fullKey);
         if (owned == null || !Arrays.equals(owned.name(), named)) {
-            throw new Failure(Failure.NO, "NOT PROVED: the agent answers with another key");
+            throw new Failure(Failure.NO, "NOT PROVED: the agent returned a proof of another key");
         }
-        return whole;
+        return fullKey;
     }
 
-    private static byte[] whole(ProofDocument proof) {
+    private static byte[] fullKey(ProofDocument proof) {
         try {
             return Base64.getDecoder().decode(proof.keyBase64());
         } catch (IllegalArgumentException e) {
@@ -102,7 +112,7 @@ public final class ProofCommand extends ApiCommand {
         }
     }
 
-    private Hash trusted(ProofDocument proof) {
+    private Hash trustedRoot(ProofDocument proof) {
         try {
             return Hash.parse(root == null ? proof.root() : root);
         } catch (IllegalArgumentException e) {
@@ -113,11 +123,11 @@ public final class ProofCommand extends ApiCommand {
     private static void print(ProofDocument proof, PrintWriter out) {
         EntryDocument content = proof.content();
         if (content != null && content.kind().equals("tombstone")) {
-            out.println("deleted"); // by the kind, because the verdict of an older agent is "present"
+            out.println("deleted"); // an older agent's verdict for a tombstone is "present"
         } else {
             out.println(proof.verdict() + (content == null ? "" : " = " + content.content()));
         }
-        OwnedName owned = OwnedName.read(whole(proof));
+        OwnedName owned = OwnedName.read(fullKey(proof));
         if (owned != null) {
             owned.writers().forEach(writer -> out.println("writer " + writer.hex()));
         }

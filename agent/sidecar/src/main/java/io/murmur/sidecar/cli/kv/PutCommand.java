@@ -13,19 +13,33 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "put", description = "Write an entry.")
+@Command(
+        name = "put",
+        description = {
+            "Write an entry.",
+            "This agent accepts the write, and gossip spreads it. If writes conflict, the highest version wins. For strongly consistent keys, use `murmur ledger put`."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  murmur put greeting hello",
+            "  murmur put logo --file logo.png --copies 3",
+            "  murmur put --own status busy --ttl 10m"
+        })
 public final class PutCommand extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "KEY")
+    @Parameters(index = "0", paramLabel = "KEY", description = "The key to write.")
     private String key = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "Text; or see --file.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value, unless --file is given.")
     private @Nullable String value;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Take the value from a file, - for standard input.")
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Read the value from this file, or from standard input if FILE is -.")
     private @Nullable String file;
 
     @Mixin
-    private ScopeOption scoped = new ScopeOption();
+    private ScopeOption scope = new ScopeOption();
 
     @Mixin
     private WritersOptions writers = new WritersOptions();
@@ -34,17 +48,17 @@ public final class PutCommand extends ApiCommand {
     private LifetimeOptions lifetime = new LifetimeOptions();
 
     @Mixin
-    private CopiesOptions copied = new CopiesOptions();
+    private CopiesOptions copies = new CopiesOptions();
 
     @ArgGroup
-    private ConditionOptions guard = new ConditionOptions();
+    private ConditionOptions condition = new ConditionOptions();
 
     @Override
     public Integer call() {
-        String path = "/v1/entries/" + Client.escaped(key) + "?" + scoped.parameter() + writers.parameter()
-                + lifetime.parameter() + copied.parameter();
+        String path = "/v1/entries/" + Client.escaped(key) + "?" + scope.parameter() + writers.parameter()
+                + lifetime.parameter() + copies.parameter();
         show(
-                client().put(path, content(), guard.headers()),
+                client().put(path, content(), condition.headers()),
                 EntryDocument.class,
                 (entry, out) -> out.println(entry.label() + " written, version " + entry.version()));
         return 0;
@@ -52,7 +66,7 @@ public final class PutCommand extends ApiCommand {
 
     private byte[] content() {
         if ((value == null) == (file == null)) {
-            throw new Failure(Failure.MISUSE, "put needs a VALUE or --file, one of the two");
+            throw new Failure(Failure.MISUSE, "put needs either a VALUE or --file");
         }
         return value != null ? value.getBytes(StandardCharsets.UTF_8) : new InputFile(String.valueOf(file)).bytes();
     }

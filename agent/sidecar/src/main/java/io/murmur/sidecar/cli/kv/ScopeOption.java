@@ -4,16 +4,19 @@ import io.murmur.protocol.state.Scope;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 
-/** The scope of a key, for all commands about keys. A key names an entry only together with its scope. */
+/** The scope of a key. An entry is identified by its scope and key together. */
 final class ScopeOption {
-    @Option(names = "--scope", description = "The scope of the key: ${COMPLETION-CANDIDATES} (default: SWARM).")
+    @Option(
+            names = "--scope",
+            paramLabel = "SCOPE",
+            description = "The key's scope, which is how far it is replicated: agent, group or swarm (default: swarm).")
     private Scope scope = Scope.SWARM;
 
     Scope scope() {
         return scope;
     }
 
-    /** Returns the option as a parameter of the API. */
+    /** Returns the query parameter, without a leading ampersand. */
     String parameter() {
         return "scope=" + scope.name().toLowerCase(Locale.ROOT);
     }

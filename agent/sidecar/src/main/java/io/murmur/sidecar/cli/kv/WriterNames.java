@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows people the writers of a key. An agent is shown by its name if that means no other, and else by its id. So what is shown
- * can be used for {@code --writers}.
+ * Formats the writers of a key: by name where that is unambiguous, otherwise by id. The result is valid for
+ * {@code --writers}.
  */
 final class WriterNames {
     private static final int ID_DIGITS = 16;
@@ -25,7 +25,7 @@ final class WriterNames {
         this.client = client;
     }
 
-    /** @param identities of the writers */
+    /** Returns the writers with these identities, separated by commas. */
     String of(List<String> identities) {
         return identities.stream().map(this::name).collect(Collectors.joining(","));
     }
@@ -40,19 +40,19 @@ final class WriterNames {
     }
 
     private static Map<String, String> names(List<MemberDocument> members) {
-        Map<String, Long> bearers =
+        Map<String, Long> counts =
                 members.stream().collect(Collectors.groupingBy(MemberDocument::name, Collectors.counting()));
         Map<String, String> names = new HashMap<>();
         for (MemberDocument member : members) {
-            if (bearers.getOrDefault(member.name(), 0L) == 1 && isClear(member.name())) {
+            if (counts.getOrDefault(member.name(), 0L) == 1 && isUnambiguous(member.name())) {
                 names.put(member.id(), member.name());
             }
         }
         return names;
     }
 
-    /** Returns whether a name can be taken for nothing else, here or behind {@code --writers}. */
-    private static boolean isClear(String name) {
+    /** Returns whether a name cannot be mistaken for an id, a list or {@code self}. */
+    private static boolean isUnambiguous(String name) {
         return name.matches("[^\\s,]+")
                 && name.equals(Shown.line(name))
                 && !name.equals("self")

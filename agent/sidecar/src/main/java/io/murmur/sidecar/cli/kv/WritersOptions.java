@@ -4,32 +4,37 @@ import io.murmur.sidecar.cli.base.Client;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options for keys that only some agents may write. */
+/** The options for owned keys, which only certain agents may write. */
 class WritersOptions {
-    @Option(names = "--own", description = "A key that only the agent itself may write, or those that --writers names.")
+    @Option(
+            names = "--own",
+            description = "Select an owned key, which only this agent, or those in --writers, may write.")
     private boolean own;
 
     @Option(
             names = "--writers",
             paramLabel = "AGENTS",
             description =
-                    "The only agents that may write the key, by name or id: ada,ben,cleo. They are a part of the key.")
+                    "Select the owned key that only these agents may write, by name or id, such as ada,ben,cleo. The writers are part of the key.")
     private @Nullable String writers;
 
-    /** Returns whether the key names its writers. */
-    final boolean areGiven() {
+    /** Returns whether the options select an owned key. */
+    final boolean isOwned() {
         return own || chosen() != null;
     }
 
-    /** Returns the writers as the user names them; null for the agent itself. An empty text is a mistake, which the agent refuses. */
+    /**
+     * Returns the writers as the user gave them; null means this agent. An empty string is passed on, and the agent
+     * rejects it.
+     */
     @Nullable
     String chosen() {
         return writers;
     }
 
-    /** Returns the options as a parameter of the API. */
+    /** Returns the query parameter with a leading ampersand; empty for an ordinary key. */
     final String parameter() {
         String chosen = chosen();
-        return areGiven() ? "&writers=" + Client.escaped(chosen == null ? "self" : chosen) : "";
+        return isOwned() ? "&writers=" + Client.escaped(chosen == null ? "self" : chosen) : "";
     }
 }

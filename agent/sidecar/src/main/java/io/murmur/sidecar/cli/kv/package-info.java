@@ -1,4 +1,4 @@
-/** The commands for gossiped keys. */
+/** Commands for entries, the keys that gossip replicates. */
 @NullMarked
 package io.murmur.sidecar.cli.kv;
 

@@ -1,54 +1,65 @@
 package io.murmur.sidecar.cli.service;
 
+import io.murmur.sidecar.cli.base.AgentFilter;
 import io.murmur.sidecar.cli.base.ApiCommand;
 import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Failure;
 import io.murmur.sidecar.cli.base.Table;
-import io.murmur.sidecar.cli.base.TagText;
 import io.murmur.sidecar.service.ChoiceDocuments.ChosenAgentsDocument;
 import io.murmur.sidecar.service.ChoiceDocuments.ChosenDocument;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "choose",
-        description = "Choose the best agents for a task. Ends with 1 if there are fewer than wanted.")
+        description = {
+            "Pick the best agents for a task.",
+            "Agents with the same state and members make the same choice. Exits with 1 if fewer than COUNT agents match."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  murmur choose 5 --by load,latency --spread zone --where role=worker",
+            "  murmur choose --task nightly-report"
+        })
 public final class ChooseCommand extends ApiCommand {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "COUNT", description = "How many (default: 1).")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "COUNT",
+            description = "The number of agents to pick (default: 1).")
     private int count = 1;
 
     @Option(
             names = "--by",
             paramLabel = "WHAT",
-            description = "load, latency or both with a comma between; load:3,latency gives weights.")
+            description = "Rank agents by load, latency or both, with optional weights, such as load:3,latency.")
     private @Nullable String by;
 
-    @Option(names = "--spread", paramLabel = "zone", description = "As far from each other as can be, by their zones.")
+    @Option(
+            names = "--spread",
+            paramLabel = "zone",
+            description = "Spread the chosen agents across zones as widely as possible.")
     private @Nullable String spread;
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Only agents of this zone, and of those within it.")
-    private @Nullable String zone;
+    @Mixin
+    private AgentFilter filter = new AgentFilter();
 
     @Option(
-            names = "--where",
-            paramLabel = "TAG",
-            description = "Only agents with such a tag: role=worker, or role!=worker.")
-    private List<String> where = new ArrayList<>();
-
-    @Option(names = "--task", paramLabel = "NAME", description = "What they are for. Other tasks get other agents.")
+            names = "--task",
+            paramLabel = "NAME",
+            description = "The task's name. It breaks ties, so that different tasks get different agents.")
     private @Nullable String task;
 
     @Override
     public Integer call() {
         String path = "/v1/choose?count=" + count + parameter("by", by) + parameter("spread", spread)
-                + parameter("zone", zone) + parameter("task", task) + TagText.parameters(where);
+                + parameter("task", task) + filter.parameters();
         ChosenAgentsDocument choice = show(client().get(path), ChosenAgentsDocument.class, ChooseCommand::print);
         return choice.agents().size() < count ? Failure.NO : 0;
     }
@@ -69,7 +80,7 @@ public final class ChooseCommand extends ApiCommand {
                     agent.id(),
                     agent.address(),
                     agent.why().isEmpty() ? "" : number(agent.score()),
-                    why.isEmpty() ? "by lot" : why);
+                    why.isEmpty() ? "tie-break" : why);
         }
         table.print(out);
         out.println(choice.agents().size() + " of " + choice.of() + " agents");

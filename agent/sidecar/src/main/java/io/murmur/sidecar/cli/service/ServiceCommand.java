@@ -1,22 +1,43 @@
 package io.murmur.sidecar.cli.service;
 
+import io.murmur.config.HostPort;
+import io.murmur.config.Tags;
 import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
+import io.murmur.sidecar.cli.base.EventStream;
+import io.murmur.sidecar.cli.base.Failure;
+import io.murmur.sidecar.cli.base.Shown;
 import io.murmur.sidecar.cli.base.Table;
+import io.murmur.sidecar.cli.base.TagText;
+import io.murmur.sidecar.http.Json;
+import io.murmur.sidecar.service.ServiceDocuments.CheckDocument;
+import io.murmur.sidecar.service.ServiceDocuments.InstanceDocument;
+import io.murmur.sidecar.service.ServiceDocuments.InstancesDocument;
+import io.murmur.sidecar.service.ServiceDocuments.RegistrationDocument;
 import io.murmur.sidecar.service.ServiceDocuments.ServiceDocument;
 import io.murmur.sidecar.service.ServiceDocuments.ServicesDocument;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
+/** Lists the swarm's services. Its subcommands register, find and watch them. */
 @Command(
         name = "service",
-        description = "List the services of the swarm, or do one of these:",
+        description = {"Register, find and watch services.", "Without a command, lists the services in the swarm."},
         subcommands = {
-            ServiceRegisterCommand.class,
-            ServiceDeregisterCommand.class,
-            ServiceBeatCommand.class,
-            ServiceListCommand.class,
-            ServiceFindCommand.class,
-            ServiceWatchCommand.class
+            ServiceCommand.Register.class,
+            ServiceCommand.Deregister.class,
+            ServiceCommand.Beat.class,
+            ServiceCommand.ListAll.class,
+            ServiceCommand.Find.class,
+            ServiceCommand.Watch.class
         })
 public final class ServiceCommand extends ApiCommand {
     @Override
@@ -24,17 +45,238 @@ public final class ServiceCommand extends ApiCommand {
         return list(this);
     }
 
-    /** Lists all services, with the options of a command. */
-    static int list(ApiCommand by) {
-        by.show(by.client().get("/v1/services"), ServicesDocument.class, ServiceCommand::print);
+    private static int list(ApiCommand command) {
+        command.show(command.client().get("/v1/services"), ServicesDocument.class, ServiceCommand::printServices);
         return 0;
     }
 
-    private static void print(ServicesDocument services, PrintWriter out) {
+    private static void printServices(ServicesDocument services, PrintWriter out) {
         Table table = new Table("SERVICE", "HEALTHY");
         for (ServiceDocument service : services.services()) {
             table.row(service.name(), service.healthy() + " of " + service.instances());
         }
         table.print(out);
+    }
+
+    private static void printInstances(InstancesDocument service, PrintWriter out) {
+        Table table = new Table("PLACE", "AGENT", "ZONE", "ID", "HEALTH", "TAGS");
+        for (InstanceDocument instance : service.instances()) {
+            table.row(
+                    endpoint(instance),
+                    Shown.line(instance.agentName()),
+                    Shown.line(instance.zone()),
+                    instance.id(),
+                    instance.healthy() ? "good" : Shown.line(String.valueOf(instance.reason())),
+                    TagText.of(instance.tags()));
+        }
+        table.print(out);
+    }
+
+    private static String endpoint(InstanceDocument instance) {
+        return new HostPort(instance.address(), instance.port()).toString();
+    }
+
+    /** The arguments that identify one of this agent's service instances. */
+    static final class InstanceOptions {
+        @Parameters(paramLabel = "NAME", description = "The service's name: lower-case letters, digits and dashes.")
+        private String name = "";
+
+        @Option(
+                names = "--id",
+                paramLabel = "ID",
+                description = "The instance's id, if this agent has several of the service (default: NAME).")
+        private @Nullable String id;
+
+        String path(String suffix) {
+            return "/v1/services/" + Client.escaped(name) + suffix + (id == null ? "" : "?id=" + Client.escaped(id));
+        }
+    }
+
+    /** The arguments that select a service's instances across the swarm. */
+    static final class SearchOptions {
+        @Parameters(paramLabel = "NAME", description = "The service's name.")
+        private String name = "";
+
+        @Option(
+                names = "--where",
+                paramLabel = "TAG",
+                description =
+                        "Only instances whose tags, or whose agent's tags, match, such as role=worker or role!=worker. Repeat to require several.")
+        private List<String> where = new ArrayList<>();
+
+        @Option(names = "--all", description = "Include unhealthy instances.")
+        private boolean all;
+
+        @Option(names = "--shuffle", description = "Show equally near instances in random order.")
+        private boolean shuffle;
+
+        @Option(names = "--most", paramLabel = "N", description = "Show at most N instances (default: 100).")
+        private int most = 100;
+
+        String path(String suffix) {
+            return "/v1/services/" + Client.escaped(name) + suffix + "?most=" + most + (all ? "&health=any" : "")
+                    + (shuffle ? "&order=shuffled" : "") + Client.repeated("where", where);
+        }
+    }
+
+    @Command(
+            name = "register",
+            description = {
+                "Register a service instance with this agent, or update it.",
+                "Waits for the first health check, and exits with 1 if the instance is unhealthy."
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {
+                "  murmur service register web --port 8080 --check http://127.0.0.1:8080/health",
+                "  murmur service register worker --port 9000 --ttl 30s --tag version=2"
+            })
+    static final class Register extends ApiCommand {
+        private static final String TCP = "tcp://";
+
+        @Mixin
+        private InstanceOptions service = new InstanceOptions();
+
+        @Option(
+                names = "--port",
+                paramLabel = "PORT",
+                required = true,
+                description = "The port that the service listens on.")
+        private int port;
+
+        @Option(names = "--address", paramLabel = "IP", description = "The service's address (default: the agent's).")
+        private @Nullable String address;
+
+        @Option(names = "--tag", paramLabel = "NAME=VALUE", description = "A tag for the instance. Repeatable.")
+        private List<String> tags = new ArrayList<>();
+
+        @Option(
+                names = "--check",
+                paramLabel = "URL",
+                description = "The health check: http://HOST:PORT/PATH, https://HOST:PORT/PATH or tcp://HOST:PORT.")
+        private @Nullable String check;
+
+        @Option(
+                names = "--ttl",
+                paramLabel = "TIME",
+                description =
+                        "Require heartbeats: the instance is healthy for this long after each `murmur service beat`, such as 30s.")
+        private @Nullable String ttl;
+
+        @Option(
+                names = "--every",
+                paramLabel = "TIME",
+                description = "The interval between health checks (default: 10s).")
+        private @Nullable String every;
+
+        @Option(names = "--within", paramLabel = "TIME", description = "The timeout of a health check (default: 2s).")
+        private @Nullable String within;
+
+        @Override
+        public Integer call() {
+            if (check == null && (every != null || within != null)) {
+                throw new Failure(Failure.MISUSE, "--every and --within need a --check");
+            }
+            String path = "/v1/services/" + Client.escaped(service.name);
+            String response = client().put(path, Json.bytes(registration()), Map.of());
+            return show(response, InstanceDocument.class, this::print).healthy() ? 0 : Failure.NO;
+        }
+
+        private void print(InstanceDocument instance, PrintWriter out) {
+            out.println(service.name + " at " + endpoint(instance) + " is registered"
+                    + (instance.healthy() ? "" : ", but not healthy: " + instance.reason()));
+        }
+
+        private RegistrationDocument registration() {
+            String tcp = check != null && check.startsWith(TCP) ? check.substring(TCP.length()) : null;
+            CheckDocument healthCheck = check == null && ttl == null
+                    ? null
+                    : new CheckDocument(tcp == null ? check : null, tcp, ttl, every, within);
+            try {
+                Map<String, String> parsed = Tags.parse(String.join(",", tags)).values();
+                return new RegistrationDocument(port, service.id, address, parsed, healthCheck);
+            } catch (IllegalArgumentException e) {
+                throw new Failure(Failure.MISUSE, String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    @Command(name = "deregister", description = "Remove a service instance from this agent.")
+    static final class Deregister extends ApiCommand {
+        @Mixin
+        private InstanceOptions service = new InstanceOptions();
+
+        @Override
+        public Integer call() {
+            client().delete(service.path(""), Map.of());
+            return 0;
+        }
+    }
+
+    @Command(name = "beat", description = "Send a heartbeat for an instance that was registered with --ttl.")
+    static final class Beat extends ApiCommand {
+        @Mixin
+        private InstanceOptions service = new InstanceOptions();
+
+        @Override
+        public Integer call() {
+            client().post(service.path("/beat"), new byte[0]);
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "list",
+            description = "List the services in the swarm, and how many of their instances are healthy.")
+    static final class ListAll extends ApiCommand {
+        @Override
+        public Integer call() {
+            return list(this);
+        }
+    }
+
+    @Command(
+            name = "find",
+            description = {"List the healthy instances of a service, nearest first.", "Exits with 1 if there are none."
+            },
+            footerHeading = "%nExamples:%n",
+            footer = {"  murmur service find web", "  murmur service find web --where version=2 --most 1 --json"})
+    static final class Find extends ApiCommand {
+        @Mixin
+        private SearchOptions search = new SearchOptions();
+
+        @Override
+        public Integer call() {
+            String response = client().get(search.path(""));
+            boolean none =
+                    Json.read(response, InstancesDocument.class).instances().isEmpty();
+            if (none && !json()) {
+                throw new Failure(Failure.NO, "no healthy instance found; `murmur service` lists all services");
+            }
+            show(response, InstancesDocument.class, ServiceCommand::printInstances);
+            return none ? Failure.NO : 0;
+        }
+    }
+
+    @Command(
+            name = "watch",
+            description = "List the instances of a service, and again after each change, until interrupted.")
+    static final class Watch extends ApiCommand {
+        @Mixin
+        private SearchOptions search = new SearchOptions();
+
+        @Option(names = "--count", paramLabel = "N", description = "Exit after N lists.")
+        private long count = Long.MAX_VALUE;
+
+        @Override
+        public Integer call() throws IOException {
+            EventStream.follow(client().stream(search.path("/watch"), ""), count, (_, data) -> {
+                show(data, InstancesDocument.class, (instances, out) -> {
+                    printInstances(instances, out);
+                    out.println();
+                });
+                return true;
+            });
+            return 0;
+        }
     }
 }

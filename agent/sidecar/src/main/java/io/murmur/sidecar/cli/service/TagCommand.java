@@ -17,21 +17,23 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tag",
         description = {
-            "Show or change the tags of the agent, by which others choose it.",
-            "A change lasts until the agent starts again, or reads other tags from its configuration."
-        })
+            "Show or change this agent's tags.",
+            "Other commands select agents by tag with --where. A change lasts until the agent restarts, or reloads different tags from its configuration."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  murmur tag role=worker rack=r7", "  murmur tag --remove rack"})
 public final class TagCommand extends ApiCommand {
-    @Parameters(paramLabel = "NAME=VALUE", description = "Give the agent this tag. Without any, the tags are shown.")
+    @Parameters(paramLabel = "NAME=VALUE", description = "A tag to set. Repeatable.")
     private List<String> tags = new ArrayList<>();
 
-    @Option(names = "--remove", paramLabel = "NAME", description = "Take a tag from the agent.")
+    @Option(names = "--remove", paramLabel = "NAME", description = "A tag to remove. Repeatable.")
     private List<String> removed = new ArrayList<>();
 
     @Override
     public Integer call() {
         for (String tag : tags) {
             if (tag.indexOf('=') < 1) {
-                throw new Failure(Failure.MISUSE, "a tag has the form name=value: " + tag);
+                throw new Failure(Failure.MISUSE, "a tag must have the form NAME=VALUE: " + tag);
             }
         }
         for (String tag : tags) {
@@ -40,12 +42,12 @@ public final class TagCommand extends ApiCommand {
             client().put(path(tag.substring(0, equals)), value, Map.of());
         }
         removed.forEach(name -> client().delete(path(name), Map.of()));
-        String answer = client().get("/v1/tags");
+        String response = client().get("/v1/tags");
         out().println(
                         json()
-                                ? answer
+                                ? response
                                 : TagText.of(
-                                        Json.read(answer, TagsDocument.class).tags()));
+                                        Json.read(response, TagsDocument.class).tags()));
         return 0;
     }
 

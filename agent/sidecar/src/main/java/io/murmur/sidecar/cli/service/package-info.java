@@ -1,4 +1,4 @@
-/** The commands for services, tags and choosing agents. */
+/** Commands for services, tags and choosing agents. */
 @NullMarked
 package io.murmur.sidecar.cli.service;
 

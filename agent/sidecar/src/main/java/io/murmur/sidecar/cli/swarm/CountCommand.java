@@ -10,13 +10,15 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "count",
-        description =
-                "Count the agents of the swarm, and those that hold the same entries. Ends with 1 if nobody can say.")
+        description = {
+            "Count the live agents in the swarm.",
+            "In a hierarchical swarm, also shows the share of agents that have the same entries. Exits with 1 if no count is available."
+        })
 public final class CountCommand extends ApiCommand {
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description = "How many hold this key, of scope swarm, as the agent does.")
+            description = "Also count the agents that have this agent's version of a key in the swarm scope.")
     private String key = "";
 
     @Override
@@ -32,10 +34,10 @@ public final class CountCommand extends ApiCommand {
         Long ageMillis = count.ageMillis();
         out.println((count.partial() ? "at least " : "") + count.live() + " agents"
                 + (share == null || load == null || ageMillis == null
-                        ? ", by the agent's own roster"
+                        ? " in this agent's roster"
                         : String.format(
                                 Locale.ROOT,
-                                " in %d %s: %.1f %% hold the same, load %.1f %%, as of %.1f s ago",
+                                " in %d %s: %.1f %% in sync, load %.1f %%, as of %.1f s ago",
                                 count.groups(),
                                 count.groups() == 1 ? "group" : "groups",
                                 100 * share,
@@ -44,12 +46,12 @@ public final class CountCommand extends ApiCommand {
         if (!key.isEmpty()) {
             Integer holders = count.holders();
             out.println("version " + count.version() + " of " + key + ": "
-                    + (holders == null ? "not known how many hold it" : holders + " hold it"));
+                    + (holders == null ? "number of copies unknown" : holders + " hold it"));
         }
         if (count.reach() < count.height()) {
-            out.println("counted is a unit of level " + count.reach() + " of " + count.height());
+            out.println("the count covers only a unit of level " + count.reach() + " of " + count.height());
         } else if (count.missing() > 0) {
-            out.println("not counted are " + count.missing() + " groups that have not reported yet");
+            out.println("the count excludes " + count.missing() + " groups that have not reported yet");
         }
     }
 }

@@ -13,14 +13,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "forget",
         description = {
-            "Take a dead member out of service: nobody waits for it any more.",
-            "A member that comes back all the same is a member again."
+            "Remove a dead member that will not return.",
+            "The swarm marks it as left and stops waiting for it. If it does return, it rejoins."
         })
 public final class ForgetCommand extends ApiCommand {
     private static final String DEAD = "dead";
 
-    @Parameters(paramLabel = "MEMBER", description = "Its name, id or address, as `murmur members` shows them.")
-    private String wanted = "";
+    @Parameters(
+            paramLabel = "MEMBER",
+            description = "The member's name, id or address, as `murmur members` shows them.")
+    private String selector = "";
 
     @Override
     public Integer call() {
@@ -34,24 +36,25 @@ public final class ForgetCommand extends ApiCommand {
         return 0;
     }
 
-    /** Picks the dead member if several members have the name. */
+    /** Prefers the dead member if several match. */
     private MemberDocument choose(List<MemberDocument> members) {
-        List<MemberDocument> found = members.stream().filter(this::isWanted).toList();
+        List<MemberDocument> found = members.stream().filter(this::matches).toList();
         List<MemberDocument> dead =
                 found.stream().filter(member -> member.status().equals(DEAD)).toList();
         if (found.isEmpty()) {
-            throw new Failure(Failure.NO, "no member has the name, id or address " + wanted + "; see `murmur members`");
+            throw new Failure(
+                    Failure.NO, "no member has the name, id or address " + selector + "; see `murmur members`");
         }
         if (dead.size() > 1) {
             List<String> ids = dead.stream().map(MemberDocument::id).toList();
             throw new Failure(
                     Failure.NO,
-                    "several dead members are called " + wanted + "; say which one: " + String.join(", ", ids));
+                    "several dead members match " + selector + "; specify one by id: " + String.join(", ", ids));
         }
         return dead.isEmpty() ? found.getFirst() : dead.getFirst();
     }
 
-    private boolean isWanted(MemberDocument member) {
-        return List.of(member.id(), member.name(), member.address()).contains(wanted);
+    private boolean matches(MemberDocument member) {
+        return List.of(member.id(), member.name(), member.address()).contains(selector);
     }
 }

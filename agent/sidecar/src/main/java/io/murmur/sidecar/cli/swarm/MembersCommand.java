@@ -1,6 +1,7 @@
 package io.murmur.sidecar.cli.swarm;
 
 import io.murmur.sidecar.cli.base.ApiCommand;
+import io.murmur.sidecar.cli.base.Client;
 import io.murmur.sidecar.cli.base.Table;
 import io.murmur.sidecar.cli.base.TagText;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
@@ -12,18 +13,23 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "members", description = "List the members of the swarm, as the agent sees it.")
+@Command(
+        name = "members",
+        description = {"List the members of the swarm that this agent knows.", "An asterisk marks this agent."},
+        footerHeading = "%nExamples:%n",
+        footer = "  murmur members --where role=worker")
 public final class MembersCommand extends ApiCommand {
     @Option(
             names = "--where",
             paramLabel = "TAG",
-            description = "Only members with such a tag: role=worker, or role!=worker.")
+            description =
+                    "Only members whose tags match, such as role=worker or role!=worker. Repeat to require several.")
     private List<String> where = new ArrayList<>();
 
     @Override
     public Integer call() {
         show(
-                client().get("/v1/members" + TagText.parameters(where).replaceFirst("&", "?")),
+                client().get("/v1/members" + Client.repeated("where", where).replaceFirst("&", "?")),
                 MembersDocument.class,
                 MembersCommand::print);
         return 0;

@@ -9,8 +9,10 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "patterns",
-        description =
-                "Show what the agents of the swarm do together: write in lockstep, die one after the other, split over a value.")
+        description = {
+            "Show collective behaviour detected in the swarm.",
+            "Examples are agents that write in lockstep, fail one after another, or disagree about a value."
+        })
 public final class PatternsCommand extends ApiCommand {
     @Override
     public Integer call() throws IOException {
@@ -20,7 +22,7 @@ public final class PatternsCommand extends ApiCommand {
 
     private static void print(PatternsDocument document, PrintWriter out) {
         if (document.patterns().isEmpty()) {
-            out.println("The agents act each by itself.");
+            out.println("no patterns detected");
         }
         for (PatternDocument pattern : document.patterns()) {
             String example = pattern.name().isEmpty() ? pattern.example() : pattern.name();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 
-@Command(name = "tree", description = "Show the tree of groups above the agent, with their leaders.")
+@Command(name = "tree", description = "Show the groups above this agent, with their leaders and deputies.")
 public final class TreeCommand extends ApiCommand {
     @Override
     public Integer call() {
@@ -21,14 +21,14 @@ public final class TreeCommand extends ApiCommand {
 
     private static void print(TreeDocument tree, PrintWriter out) {
         if (tree.groups().isEmpty()) {
-            out.println(tree.self().label() + " is a member of no group yet");
+            out.println(tree.self().label() + " has not joined a group yet");
             return;
         }
         int depth = 0;
         for (GroupDocument group : tree.groups().reversed()) {
             String indent = "   ".repeat(depth);
             out.println(indent + heading(group));
-            List<NodeDocument> nodes = speakers(group, tree.self());
+            List<NodeDocument> nodes = listedNodes(group, tree.self());
             boolean last = group.level() == 0;
             for (NodeDocument node : nodes) {
                 boolean end = last && node.equals(nodes.getLast());
@@ -36,7 +36,7 @@ public final class TreeCommand extends ApiCommand {
             }
             depth++;
         }
-        out.println(tree.cutOff() ? "cut off: no word from the leader at the top" : "in touch with the top");
+        out.println(tree.cutOff() ? "cut off: no contact with the top-level leader" : "in touch with the top");
     }
 
     private static String heading(GroupDocument group) {
@@ -45,39 +45,38 @@ public final class TreeCommand extends ApiCommand {
                 + group.term()
                 + (group.zone().isEmpty() ? "" : ", mostly in " + group.zone())
                 + (group.members() == null ? "" : ", " + group.members() + " members")
-                + (summary == null ? "" : words(summary));
+                + (summary == null ? "" : format(summary));
     }
 
-    private static String words(SummaryDocument summary) {
-        return String.format(
-                Locale.ROOT, ", %d live below, %.0f %% hold the same", summary.live(), 100 * summary.share());
+    private static String format(SummaryDocument summary) {
+        return String.format(Locale.ROOT, ", %d live below, %.0f %% in sync", summary.live(), 100 * summary.share());
     }
 
     /** Returns the leader, then the deputies, then this agent if it is neither. */
-    private static List<NodeDocument> speakers(GroupDocument group, NodeDocument self) {
-        List<NodeDocument> speakers = new ArrayList<>();
+    private static List<NodeDocument> listedNodes(GroupDocument group, NodeDocument self) {
+        List<NodeDocument> listed = new ArrayList<>();
         NodeDocument leader = group.leader();
         if (leader != null) {
-            speakers.add(leader);
+            listed.add(leader);
         }
         List<NodeDocument> others = new ArrayList<>(group.deputies().isEmpty() ? group.nodes() : group.deputies());
         if (group.role() != null) {
             others.add(self);
         }
         for (NodeDocument other : others) {
-            if (speakers.stream().noneMatch(one -> one.id().equals(other.id()))) {
-                speakers.add(other);
+            if (listed.stream().noneMatch(one -> one.id().equals(other.id()))) {
+                listed.add(other);
             }
         }
-        return speakers;
+        return listed;
     }
 
     private static String line(NodeDocument node, GroupDocument group) {
         NodeDocument leader = group.leader();
         boolean leads = leader != null && leader.id().equals(node.id());
         boolean deputy = group.deputies().stream().anyMatch(one -> one.id().equals(node.id()));
-        String part = leads ? "leader" : deputy ? "deputy" : "member";
-        return node.label() + (node.address() == null ? "" : " " + node.address()) + "  " + part
+        String role = leads ? "leader" : deputy ? "deputy" : "member";
+        return node.label() + (node.address() == null ? "" : " " + node.address()) + "  " + role
                 + (leads && group.acts() ? ", acts" : "")
                 + (node.self() ? ", this agent" : "");
     }

@@ -1,4 +1,4 @@
-/** The commands that show members, leaders and the tree. */
+/** Commands for members, leaders and the tree. */
 @NullMarked
 package io.murmur.sidecar.cli.swarm;
 

@@ -36,7 +36,7 @@ class KeysTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r--r--", "rw--w----", "rw-----w-", "rw-rw-rw-", "rw------x"})
-    void aKeyFileThatIsOpenToOthersIsRefusedWithTheCommandThatMendsIt(String permissions) throws IOException {
+    void rejectsAKeyFileOpenToOthersAndSuggestsChmod(String permissions) throws IOException {
         Path file = file("it's swarm.key", permissions);
         Failure failure = assertThrows(Failure.class, () -> Keys.refuseOpen(file));
         assertEquals(Failure.MISUSE, failure.code());
@@ -46,13 +46,13 @@ class KeysTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-------", "r--------", "r--r-----", "rwxr-x---"})
-    void aKeyFileForItsOwnerAndGroupIsTaken(String permissions) throws IOException {
+    void acceptsAKeyFileReadableByOwnerAndGroup(String permissions) throws IOException {
         Path file = file("swarm.key", permissions);
         assertDoesNotThrow(() -> Keys.refuseOpen(file));
     }
 
     @Test
-    void agentsThatStartAtOnceHaveOneKeyForTrials() throws Exception {
+    void agentsThatStartConcurrentlyShareOneDevKey() throws Exception {
         int agents = 4;
         CyclicBarrier start = new CyclicBarrier(agents);
         try (ExecutorService threads = Executors.newFixedThreadPool(agents)) {
@@ -62,7 +62,7 @@ class KeysTest {
                 for (int i = 0; i < agents; i++) {
                     keys.add(threads.submit(() -> {
                         start.await();
-                        Keys.make(file);
+                        Keys.createDevKey(file);
                         return Files.readString(file);
                     }));
                 }
@@ -83,18 +83,18 @@ class KeysTest {
     }
 
     @Test
-    void theKeyForTrialsIsInHomeUnlessOnlyTheAccountHasOne() throws IOException {
+    void theDevKeyIsInHomeUnlessOnlyTheAccountHasOne() throws IOException {
         String home = directory.resolve("home").toString();
         String account = directory.resolve("account").toString();
         Path ofHome = Path.of(home, ".murmur", "dev.key");
         Path ofAccount = Path.of(account, ".murmur", "dev.key");
-        assertEquals(ofHome, Keys.forTrials(home, account));
-        assertEquals(ofAccount, Keys.forTrials("", account));
+        assertEquals(ofHome, Keys.devKeyFile(home, account));
+        assertEquals(ofAccount, Keys.devKeyFile("", account));
 
-        Keys.make(ofAccount);
-        assertEquals(ofAccount, Keys.forTrials(home, account));
+        Keys.createDevKey(ofAccount);
+        assertEquals(ofAccount, Keys.devKeyFile(home, account));
 
-        Keys.make(ofHome);
-        assertEquals(ofHome, Keys.forTrials(home, account));
+        Keys.createDevKey(ofHome);
+        assertEquals(ofHome, Keys.devKeyFile(home, account));
     }
 }

@@ -2,13 +2,11 @@ package io.murmur.sidecar.cli.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.config.Config;
 import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.cli.CommandRun;
-import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.log.Console;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.security.Keyring;
@@ -28,28 +26,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A running agent reads its configuration again. */
+/** The commands that change a running agent's configuration and keys. */
 @Timeout(60)
 class ReloadIT {
     private static final Logger ANY = Logger.getLogger("io.murmur.sidecar.any");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private final StringWriter log = new StringWriter();
 
     private AgentSource source(String name, Console console) {
-        return new AgentSource(() -> ConfigReader.read(folder.resolve(name + ".yaml"), Map.of()), false, console);
+        return new AgentSource(() -> ConfigReader.read(directory.resolve(name + ".yaml"), Map.of()), false, console);
     }
 
     private void configure(String name, String level, String join) throws IOException {
         Files.writeString(
-                folder.resolve(name + ".yaml"), """
+                directory.resolve(name + ".yaml"), """
                 agent: {name: %s, bind: "127.0.0.1:0", join: [%s]}
                 api: {bind: "127.0.0.1:0"}
                 log: {level: %s}
                 security: {keyFile: %s}
-                """.formatted(name, join, level, folder.resolve("swarm.key")));
+                """.formatted(name, join, level, directory.resolve("swarm.key")));
     }
 
     private Sidecar start(String name, Console console) throws Exception {
@@ -59,51 +57,71 @@ class ReloadIT {
     }
 
     private static CommandRun reload(Sidecar agent) {
-        ApiServer api = agent.api();
-        assertNotNull(api);
-        return CommandRun.of("reload", "--api", "127.0.0.1:" + api.bound().getPort());
+        return CommandRun.at(agent, "reload");
+    }
+
+    private Path createKeyFile() throws IOException {
+        Path key = Files.writeString(directory.resolve("swarm.key"), Keyring.generate(new SecureRandom()));
+        return Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test
-    void whatMayChangeIsInForceAndTheRestIsNamed() throws Exception {
-        Path key = Files.writeString(folder.resolve("swarm.key"), Keyring.generate(new SecureRandom()));
-        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+    void keysAddUseAndRemoveReplaceTheKeyInTheFile() throws Exception {
+        Path file = createKeyFile();
+        String oldKey = Files.readString(file);
+        configure("ada", "info", "");
+        try (Console console = Console.install(new PrintWriter(log), Config.DEFAULT.log());
+                Sidecar ada = start("ada", console)) {
+            assertTrue(CommandRun.at(ada, "keys", "add").expect(0).startsWith("all agents have the key "));
+            List<String> row = List.of(CommandRun.at(ada, "keys").expect(0).split("\\s+"));
+            String old = row.get(row.size() - 2);
+            String added = row.getLast();
+
+            CommandRun.at(ada, "keys", "remove", old).expectError(1); // still the primary
+            CommandRun.at(ada, "keys", "use", added).expect(0);
+            CommandRun.at(ada, "keys", "remove", old).expect(0);
+
+            assertTrue(CommandRun.at(ada, "keys").expect(0).endsWith("alive   " + added + "\n"));
+            assertFalse(Files.readString(file).contains(oldKey));
+        }
+    }
+
+    @Test
+    void reloadAppliesLiveSettingsAndListsThoseThatNeedARestart() throws Exception {
+        Path key = createKeyFile();
         configure("ada", "info", "");
         configure("ben", "info", "");
         try (Console console = Console.install(new PrintWriter(log), Config.DEFAULT.log());
                 Sidecar ada = start("ada", console);
                 Sidecar ben = start("ben", console)) {
-            assertEquals(new CommandRun(0, "nothing has changed\n", ""), reload(ben));
+            assertEquals(new CommandRun(0, "no changes\n", ""), reload(ben));
             String seed = "127.0.0.1:" + ada.node().self().address().port();
             configure("ben", "debug", '"' + seed + '"');
-            assertEquals("in force now: agent.join, log.level\n", reload(ben).out());
+            assertEquals("applied: agent.join, log.level\n", reload(ben).out());
             assertTrue(ANY.isLoggable(Level.FINE));
             Eventually.until(() -> ben.node().view().roster().live() >= 2);
-            takesANewKey(ben, key);
-            refusesWhatIsWrong(ben, key);
+            assertAcceptsANewKey(ben, key);
+            assertRejectsInvalidChanges(ben, key);
             Files.writeString(
-                    folder.resolve("ben.yaml"),
-                    Files.readString(folder.resolve("ben.yaml")).replace("debug", "info") + "swarm: {id: other}\n");
+                    directory.resolve("ben.yaml"),
+                    Files.readString(directory.resolve("ben.yaml")).replace("debug", "info") + "swarm: {id: other}\n");
             assertEquals(
-                    "in force now: log.level\nneeds a restart: swarm.id\n",
+                    "applied: log.level\nrestart required: swarm.id\n",
                     reload(ben).out());
             assertFalse(ANY.isLoggable(Level.FINE));
             assertEquals("murmur", ben.node().config().swarm().id());
         }
     }
 
-    private static void takesANewKey(Sidecar agent, Path key) throws IOException {
+    private static void assertAcceptsANewKey(Sidecar agent, Path key) throws IOException {
         Files.writeString(key, Files.readString(key) + "\n" + Keyring.generate(new SecureRandom()) + "\n");
-        assertEquals("in force now: security.keyFile\n", reload(agent).out());
-        ApiServer api = agent.api();
-        assertNotNull(api);
-        String keys = CommandRun.of("keys", "--api", "127.0.0.1:" + api.bound().getPort())
-                .out();
+        assertEquals("applied: security.keyFile\n", reload(agent).out());
+        String keys = CommandRun.at(agent, "keys").expect(0);
         assertTrue(keys.matches("(?s).*\\nben +\\w{16} +alive +\\w{4} \\w{4}\\n.*"), keys);
     }
 
-    private void refusesWhatIsWrong(Sidecar agent, Path key) throws IOException {
-        Path file = folder.resolve("ben.yaml");
+    private void assertRejectsInvalidChanges(Sidecar agent, Path key) throws IOException {
+        Path file = directory.resolve("ben.yaml");
         String good = Files.readString(file);
         Config before = agent.node().config();
         Files.writeString(file, good.replace("log: {level: debug}", "log: {level: loud}"));

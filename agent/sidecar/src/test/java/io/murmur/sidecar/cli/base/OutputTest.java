@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Other people's text cannot control a terminal, yet a pipe gets values exactly. */
+/** Untrusted text cannot control a terminal, yet a pipe receives exact values. */
 class OutputTest {
     private static final String HOSTILE = "a\u001b[31m\u009b\u202e\r\nb";
 
@@ -36,7 +36,7 @@ class OutputTest {
     }
 
     @Test
-    void textInAnyScriptStaysAsItIs() {
+    void textInAnyScriptIsUnchanged() {
         String text = "Zürich 東京 می\u200Cروم \uD83D\uDC69\u200D\uD83D\uDCBB";
         assertEquals(text + "\n", printed(true, out -> out.println(text)));
     }

@@ -6,23 +6,23 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * The signal SIGHUP. An operator sends it to have a daemon read its configuration again. A terminal that closes sends it to the
- * programs that were started there, to end them.
+ * Handles SIGHUP, which has two meanings: an operator sends it to request a reload, and a closing terminal sends it to
+ * stop its programs.
  */
-final class HangUp {
+final class HangUpHandler {
     private final boolean inTerminal = hasTerminal();
     private final Runnable reload;
 
-    private HangUp(Runnable reload) {
+    private HangUpHandler(Runnable reload) {
         this.reload = reload;
     }
 
-    /** Reads the configuration again at each signal, but ends the process when its terminal has closed. */
+    /** Runs {@code reload} on each SIGHUP, or exits if the controlling terminal has closed. */
     static void handle(Runnable reload) {
-        SignalHandlers.handle("HUP", new HangUp(reload)::signalled);
+        SignalHandlers.handle("HUP", new HangUpHandler(reload)::onSignal);
     }
 
-    private void signalled() {
+    private void onSignal() {
         if (inTerminal && !hasTerminal()) {
             System.exit(0);
         }

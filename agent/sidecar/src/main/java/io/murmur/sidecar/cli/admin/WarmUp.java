@@ -11,15 +11,15 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * What an agent's start waits for longest and what needs no configuration: the system's sockets and the first use of each
- * cipher. Another core does it while the configuration is read. Nothing is kept of it but loaded code.
+ * Loads the slowest parts of an agent's startup, the native transport and the ciphers, on another thread while the
+ * configuration is read. Its only lasting effect is loaded code.
  */
-public final class HeadStart implements Runnable {
+public final class WarmUp implements Runnable {
     private static final int MTU = 1_200;
 
-    /** Begins, and returns at once. */
-    public static void begin() {
-        Thread.ofPlatform().daemon().name("murmur-head-start").start(new HeadStart());
+    /** Starts the warm-up in the background. */
+    public static void start() {
+        Thread.ofPlatform().daemon().name("murmur-warm-up").start(new WarmUp());
     }
 
     @Override

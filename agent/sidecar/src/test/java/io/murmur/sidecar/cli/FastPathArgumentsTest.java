@@ -9,20 +9,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class UsualWordsTest {
-    private static @Nullable UsualWords words(String line) {
-        return UsualWords.of(line.split(" "), Set.of("--raw"), Set.of("--api", "-c"));
+class FastPathArgumentsTest {
+    private static @Nullable FastPathArguments parse(String line) {
+        return FastPathArguments.of(line.split(" "), Set.of("--raw"), Set.of("--api", "-c"));
     }
 
     @Test
     void readsOptionsInEitherFormAndOperands() {
-        assertEquals(new UsualWords(List.of("key"), Map.of("--raw", "", "--api", "x")), words("get --raw key --api x"));
         assertEquals(
-                new UsualWords(List.of("a=b"), Map.of("--api", "x=y", "-c", "f")), words("get --api=x=y a=b -c f"));
+                new FastPathArguments(List.of("key"), Map.of("--raw", "", "--api", "x")),
+                parse("get --raw key --api x"));
+        assertEquals(
+                new FastPathArguments(List.of("a=b"), Map.of("--api", "x=y", "-c", "f")),
+                parse("get --api=x=y a=b -c f"));
     }
 
     @Test
-    void leavesEverythingElseToPicocli() {
+    void leavesUnusualArgumentsToPicocli() {
         for (String line : List.of(
                 "get --help",
                 "get -c",
@@ -34,7 +37,7 @@ class UsualWordsTest {
                 "get -- key",
                 "get -cf",
                 "get -5")) {
-            assertNull(words(line), line);
+            assertNull(parse(line), line);
         }
     }
 }

@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Notes when one agent of the demonstration first saw something, by {@link System#nanoTime}. */
-final class Sighting implements Observer {
+/** Records when one demo agent first observes each event, as {@link System#nanoTime} values. */
+final class DemoObserver implements Observer {
     private final int size;
-    private final CompletableFuture<Long> complete = new CompletableFuture<>();
+    private final CompletableFuture<Long> allMembers = new CompletableFuture<>();
     private final Map<String, CompletableFuture<Long>> entries = new ConcurrentHashMap<>();
     private final Map<Long, CompletableFuture<Long>> deaths = new ConcurrentHashMap<>();
     private int known = 1;
 
     /** @param size the number of agents in the swarm */
-    Sighting(int size) {
+    DemoObserver(int size) {
         this.size = size;
     }
 
@@ -28,7 +28,7 @@ final class Sighting implements Observer {
             case Event.EntryWritten written -> entry(written.entry().keyText()).complete(now);
             case Event.MemberChanged changed -> {
                 if (changed.before() == null && ++known == size) {
-                    complete.complete(now);
+                    allMembers.complete(now);
                 }
                 if (changed.member().status() == Status.DEAD) {
                     death(changed.member().id()).complete(now);
@@ -38,17 +38,17 @@ final class Sighting implements Observer {
         }
     }
 
-    /** Completes when the agent knows all others. */
-    CompletableFuture<Long> complete() {
-        return complete;
+    /** Completes when the agent knows all members. */
+    CompletableFuture<Long> allMembers() {
+        return allMembers;
     }
 
-    /** Completes when the agent holds an entry with this key. */
+    /** Completes when the agent has an entry with this key. */
     CompletableFuture<Long> entry(String key) {
         return entries.computeIfAbsent(key, unseen -> new CompletableFuture<>());
     }
 
-    /** Completes when the agent counts this member as dead. */
+    /** Completes when the agent declares this member dead. */
     CompletableFuture<Long> death(long id) {
         return deaths.computeIfAbsent(id, alive -> new CompletableFuture<>());
     }
