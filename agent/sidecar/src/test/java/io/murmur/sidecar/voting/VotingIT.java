@@ -212,7 +212,7 @@ class VotingIT {
     void everyRejectionStatesItsReasonInOneLine() throws Exception {
         try (VotingSwarm swarm = new VotingSwarm(folder, 4)) {
             swarm.start();
-            Path otherAuthority = folder.resolve("stranger");
+            Path otherAuthority = folder.resolve("other");
             VotingSwarm.succeed("ca", "init", "--out=" + otherAuthority);
             Path forged = swarm.founding(3, otherAuthority);
             Path founding = swarm.founding(3, folder);
