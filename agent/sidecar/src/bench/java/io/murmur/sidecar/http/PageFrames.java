@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The frames and the memory of the page in Chromium, while a made-up swarm changes a hundred times a second. */
+/** Measures the page's frame rate and memory in Chromium while a synthetic swarm changes a hundred times a second. */
 public final class PageFrames {
     private static final int SAMPLES = 10;
 
-    /** Counts frames for so many milliseconds. */
+    /** Counts frames for MILLIS milliseconds. */
     private static final String FRAMES = """
             new Promise(done => requestAnimationFrame(first => {
               let frames = 0, last = first, longest = 0;
@@ -22,27 +22,27 @@ public final class PageFrames {
               });
             }))""";
 
-    /** The browser must answer within a minute, so frames are counted for no longer at a time. */
+    /** The browser must respond within a minute, which limits the length of a sample. */
     private static final int SAMPLE_MILLIS_MAX = 30_000;
 
     private PageFrames() {}
 
     public static void measure(int members, int seconds) throws Exception {
-        Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "page");
+        Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "page");
         try (SyntheticSwarm swarm = new SyntheticSwarm(0, members);
-                Chromium browser = new Chromium(folder)) {
+                Chromium browser = new Chromium(directory)) {
             browser.show(1200, 900, false);
             swarm.change(100);
             browser.open(swarm.address());
             browser.await("document.querySelector('#writes canvas')");
             int millis = Math.min(SAMPLE_MILLIS_MAX, seconds * 1_000 / SAMPLES);
             for (int passed = millis; passed <= seconds * 1_000; passed += millis) {
-                String frames = browser.look(FRAMES.replace("MILLIS", Integer.toString(millis)))
+                String frames = browser.evaluate(FRAMES.replace("MILLIS", Integer.toString(millis)))
                         .asText();
                 System.out.printf("page: %d members, %d s: %s; %s%n", members, passed / 1_000, frames, memory(browser));
             }
-            browser.picture(folder.resolve("page.png"));
-            System.out.printf("page: faults %s, picture in %s%n", browser.faults(), folder);
+            browser.picture(directory.resolve("page.png"));
+            System.out.printf("page: faults %s, picture in %s%n", browser.faults(), directory);
         }
     }
 

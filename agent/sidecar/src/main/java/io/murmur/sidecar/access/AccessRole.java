@@ -3,15 +3,15 @@ package io.murmur.sidecar.access;
 import java.util.List;
 import java.util.Locale;
 
-/** What a caller of the API may do. Each role includes those before it. */
+/** The privilege level of an API caller. Each role includes those before it. */
 public enum AccessRole {
-    /** Asks whether the agent is well. Needs no token. */
+    /** May only check health. Needs no token. */
     ANYBODY,
-    /** Reads and watches. */
+    /** May read and watch. */
     READ,
-    /** Writes entries, asks and answers questions. */
+    /** May also write entries, propose questions and vote. */
     WRITE,
-    /** Also changes who belongs to the swarm. */
+    /** May also administer the swarm: its members, voters and keys. */
     ADMIN;
 
     /** Returns the roles that a token can have. */
@@ -20,23 +20,23 @@ public enum AccessRole {
     }
 
     /**
-     * Reads the role of a token.
+     * Parses the role of a token.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if no token can have such a role
      */
     public static AccessRole parse(String word) {
         return ofTokens().stream()
                 .filter(role -> role.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no role: " + word));
+                .orElseThrow(() -> new IllegalArgumentException("unknown role: " + word));
     }
 
-    /** Returns whether a caller with this role may do what needs the other one. */
+    /** Returns whether this role grants everything that {@code other} grants. */
     public boolean includes(AccessRole other) {
         return compareTo(other) >= 0;
     }
 
-    /** Its name in files and in the manual. */
+    /** Returns the name used in token files and in the manual. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -21,27 +21,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The record of what was changed: lines in a file. A full file becomes FILE.1, that one FILE.2 and so on, and the oldest goes.
- * Callers never wait for the disk. If it takes no lines, the next one that it takes tells how many are missing.
+ * An append-only log of the requests that change state. A full file is rotated to FILE.1, FILE.1 to FILE.2 and so on,
+ * and the oldest is deleted. Callers never block on the disk. After a write failure, the next line reports how many
+ * lines were lost.
  */
 public final class AuditLog implements AutoCloseable {
-    private static final int WAITING_MAX = 10_000;
-    private static final int END_SECONDS = 2;
+    private static final int QUEUED_MAX = 10_000;
+    private static final int CLOSE_TIMEOUT_SECONDS = 2;
 
     private final Path file;
     private final long bytesMax;
     private final int files;
     private final Troubles troubles;
-    private final BlockingQueue<String> waiting = new ArrayBlockingQueue<>(WAITING_MAX);
+    private final BlockingQueue<String> queue = new ArrayBlockingQueue<>(QUEUED_MAX);
     private final AtomicLong missing = new AtomicLong();
     private final ExecutorService writer = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("murmur-audit").factory());
 
     /**
-     * Makes the log of one file.
+     * Opens the log.
      *
-     * @param bytesMax the longest that the file gets
-     * @param files that are kept, the current one included
+     * @param bytesMax the size at which the file is rotated
+     * @param files the number of files to retain, including the current one
      * @throws IllegalArgumentException if the file cannot be written
      */
     public AuditLog(String file, long bytesMax, int files, Troubles troubles) {
@@ -60,19 +61,18 @@ public final class AuditLog implements AutoCloseable {
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
     }
 
-    /** Adds a line, soon. For any thread. */
+    /** Appends a line asynchronously. Thread-safe. */
     public void add(String line) {
-        if (!writer.isShutdown() && waiting.offer(line)) {
+        if (!writer.isShutdown() && queue.offer(line)) {
             writer.execute(this::write);
         } else {
             missing.incrementAndGet();
         }
     }
 
-    /** Writes all lines that wait. */
     private void write() {
         List<String> lines = new ArrayList<>();
-        waiting.drainTo(lines);
+        queue.drainTo(lines);
         if (lines.isEmpty()) {
             return;
         }
@@ -83,13 +83,13 @@ public final class AuditLog implements AutoCloseable {
         try {
             append((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
             missing.addAndGet(-gap);
-            troubles.end(Trouble.AUDIT, "the record of changes in " + file + " goes on");
+            troubles.end(Trouble.AUDIT, "the audit log " + file + " is writable again");
         } catch (IOException e) {
             missing.addAndGet(lines.size() - (gap > 0 ? 1 : 0));
             troubles.begin(
                     Trouble.AUDIT,
-                    "changes are not recorded: " + file + " cannot be written (" + e
-                            + "). Free the disk or mend its rights; the record then says how many lines are missing");
+                    "cannot write the audit log " + file + " (" + e
+                            + "). Free disk space or fix its permissions; the log then reports how many lines were lost");
         }
     }
 
@@ -97,7 +97,7 @@ public final class AuditLog implements AutoCloseable {
         if (Files.exists(file) && Files.size(file) + lines.length > bytesMax) {
             rotate();
         }
-        // opened each time, so that another program may take the file away
+        // reopened for each batch, so that an external tool may move the file
         try (FileChannel out = open()) {
             long before = out.size();
             ByteBuffer rest = ByteBuffer.wrap(lines);
@@ -106,7 +106,7 @@ public final class AuditLog implements AutoCloseable {
                     out.write(rest);
                 }
             } catch (IOException e) {
-                out.truncate(before); // half a line would spoil the next one
+                out.truncate(before); // a partial line would corrupt the next one
                 throw e;
             }
         }
@@ -114,9 +114,9 @@ public final class AuditLog implements AutoCloseable {
 
     private void rotate() throws IOException {
         for (int i = files - 1; i > 0; i--) {
-            Path younger = i == 1 ? file : numbered(i - 1);
-            if (Files.exists(younger)) {
-                Files.move(younger, numbered(i), StandardCopyOption.REPLACE_EXISTING);
+            Path newer = i == 1 ? file : numbered(i - 1);
+            if (Files.exists(newer)) {
+                Files.move(newer, numbered(i), StandardCopyOption.REPLACE_EXISTING);
             }
         }
         Files.deleteIfExists(file);
@@ -126,12 +126,12 @@ public final class AuditLog implements AutoCloseable {
         return file.resolveSibling(file.getFileName() + "." + number);
     }
 
-    /** Writes what still waits, if the disk takes it soon. */
+    /** Writes the queued lines, waiting up to two seconds for the disk. */
     @Override
     public void close() {
         writer.shutdown();
         try {
-            var _ = writer.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
+            var _ = writer.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

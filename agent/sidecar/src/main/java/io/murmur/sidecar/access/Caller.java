@@ -1,14 +1,14 @@
 package io.murmur.sidecar.access;
 
 /**
- * Somebody who sends a request.
+ * The sender of a request.
  *
- * @param name of its token, or of its user on this machine; empty if it is not known
+ * @param name the name of its token or local user; empty if unknown
  */
 public record Caller(String name, AccessRole role) {
-    /** Anybody where the API asks for no tokens. */
+    /** Any caller of an API that requires no tokens. */
     public static final Caller TRUSTED = new Caller("", AccessRole.ADMIN);
 
-    /** Anybody without a valid token where the API asks for one. */
+    /** A caller without a valid token, at an API that requires one. */
     public static final Caller STRANGER = new Caller("", AccessRole.ANYBODY);
 }

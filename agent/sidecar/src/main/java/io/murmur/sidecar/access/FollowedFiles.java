@@ -8,41 +8,42 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is read from files, and again whenever they change. While the files have a fault, what was read before holds.
+ * A value that is loaded from files and reloaded when they change. While the files are invalid, the last good value
+ * stays in use.
  *
- * @param <T> what the files say
+ * @param <T> the type of the value
  */
 public final class FollowedFiles<T> {
     private final List<Path> files;
-    private final Reading<T> reading;
+    private final Reading<T> loader;
     private List<@Nullable FileVersion> versions;
-    private String fault = "";
-    /** The fault that the last look returned. */
-    private String told = "";
+    private String error = "";
+    /** The error that the last poll returned. */
+    private String reportedError = "";
 
     private volatile T current;
 
-    /** Reads the files. */
+    /** Loads the value from the files. */
     @FunctionalInterface
     public interface Reading<T> {
         /**
-         * Returns what the files say.
+         * Returns the value in the files.
          *
-         * @throws IOException with a message for operators, if the files have a fault
+         * @throws IOException with a message for operators, if the files are invalid
          */
         T read() throws IOException;
     }
 
     /**
-     * Reads the files for the first time.
+     * Loads the initial value.
      *
-     * @throws IOException if they have a fault
+     * @throws IOException if the files are invalid
      */
-    public FollowedFiles(List<Path> files, Reading<T> reading) throws IOException {
+    public FollowedFiles(List<Path> files, Reading<T> loader) throws IOException {
         this.files = List.copyOf(files);
-        this.reading = reading;
+        this.loader = loader;
         this.versions = versions(files);
-        this.current = reading.read();
+        this.current = loader.read();
     }
 
     private static List<@Nullable FileVersion> versions(List<Path> files) {
@@ -51,27 +52,27 @@ public final class FollowedFiles<T> {
         return versions;
     }
 
-    /** Returns what the files said when they last had no fault. For any thread. */
+    /** Returns the last value that loaded successfully. Thread-safe. */
     public T now() {
         return current;
     }
 
-    /** Reads the files if they have changed. Returns what is wrong with them; empty if nothing is. For one thread. */
+    /** Reloads the files if they have changed. Returns the current error, or an empty string. Not thread-safe. */
     public String look() {
         List<@Nullable FileVersion> found = versions(files);
-        boolean isSame = found.equals(versions);
-        if (isSame && fault.isEmpty()) {
+        boolean unchanged = found.equals(versions);
+        if (unchanged && error.isEmpty()) {
             return "";
         }
         versions = found;
         try {
-            current = reading.read();
-            fault = "";
+            current = loader.read();
+            error = "";
         } catch (IOException e) {
-            fault = String.valueOf(e.getMessage());
+            error = String.valueOf(e.getMessage());
         }
-        // files that change may be half written, so another fault counts at the second look
-        told = isSame || fault.isEmpty() ? fault : told;
-        return told;
+        // a file that just changed may be half written, so a new error is reported only at the second poll
+        reportedError = unchanged || error.isEmpty() ? error : reportedError;
+        return reportedError;
     }
 }

@@ -28,9 +28,9 @@ import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
-/** Reads certificates and keys in PEM. */
+/** Reads PEM certificates and private keys. */
 public final class PemFiles {
-    /** PKCS #8, or with the name of the algorithm PKCS #1 and SEC 1. An encrypted key does not match. */
+    /** Matches PKCS #8, PKCS #1 (RSA) and SEC 1 (EC) keys, but no encrypted ones. */
     private static final Pattern KEY =
             Pattern.compile("-----BEGIN (RSA |EC )?PRIVATE KEY-----([\\sA-Za-z0-9+/=]+)-----END ");
 
@@ -39,13 +39,13 @@ public final class PemFiles {
 
     private PemFiles() {}
 
-    /** A private key and its certificate, with those of its authorities behind it. */
+    /** A private key and its certificate chain, leaf first. */
     record Pair(PrivateKey key, List<X509Certificate> chain) {}
 
     /**
-     * Reads certificates. Skips whatever else is in the file, such as a key.
+     * Reads the certificates in a file and skips other content, such as a key.
      *
-     * @throws IOException if there are none, or they have a fault
+     * @throws IOException if there is no certificate, or one is malformed
      */
     public static List<X509Certificate> certificates(Path file) throws IOException {
         try {
@@ -55,15 +55,15 @@ public final class PemFiles {
                     .map(X509Certificate.class::cast)
                     .toList();
             if (found.isEmpty()) {
-                throw new IOException(file + " has no certificate in it");
+                throw new IOException(file + " contains no certificate");
             }
             return found;
         } catch (CertificateException e) {
-            throw new IOException(file + " is no certificate in PEM: " + e.getMessage(), e);
+            throw new IOException(file + " is not a PEM certificate: " + e.getMessage(), e);
         }
     }
 
-    /** A file without any block may be in DER, so it is returned whole. */
+    /** A file without PEM blocks may be DER, so it is returned unchanged. */
     private static byte[] certificateBlocks(byte[] file) {
         String blocks = CERTIFICATE
                 .matcher(new String(file, StandardCharsets.ISO_8859_1))
@@ -73,33 +73,36 @@ public final class PemFiles {
         return blocks.isEmpty() ? file : blocks.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Reads a certificate and its key. Refuses two that do not belong together, as while they are replaced one by one. */
+    /**
+     * Reads a certificate chain and its key. Rejects a mismatch, which occurs while the files are replaced one at a
+     * time.
+     */
     static Pair pair(Path certificate, Path key) throws IOException {
         List<X509Certificate> chain = certificates(certificate);
-        PublicKey open = chain.getFirst().getPublicKey();
-        byte[] secret = secret(key, open);
+        PublicKey publicKey = chain.getFirst().getPublicKey();
+        byte[] pkcs8 = pkcs8(key, publicKey);
         try {
             PrivateKey found =
-                    KeyFactory.getInstance(open.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(secret));
-            if (belong(found, open)) {
+                    KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+            if (isPair(found, publicKey)) {
                 return new Pair(found, chain);
             }
         } catch (GeneralSecurityException e) {
-            throw new IOException(key + " is no key for " + certificate, e);
+            throw new IOException(key + " is not a valid key for " + certificate, e);
         }
-        throw new IOException(key + " belongs to another certificate than " + certificate);
+        throw new IOException(key + " does not match the certificate " + certificate);
     }
 
-    /** Returns the key in PKCS #8. The older forms take their algorithm from the certificate. */
-    private static byte[] secret(Path file, PublicKey open) throws IOException {
+    /** Returns the key as PKCS #8. PKCS #1 and SEC 1 keys get their algorithm from the certificate. */
+    private static byte[] pkcs8(Path file, PublicKey publicKey) throws IOException {
         String text = new String(bytes(file), StandardCharsets.ISO_8859_1);
-        String flaw = SecretFile.flaw(file);
-        if (!flaw.isEmpty()) {
-            throw new IOException(flaw);
+        String error = SecretFile.flaw(file);
+        if (!error.isEmpty()) {
+            throw new IOException(error);
         }
         Matcher key = KEY.matcher(text);
         if (!key.find()) {
-            throw new IOException(file + " has no unencrypted private key in PEM; make one by:"
+            throw new IOException(file + " contains no unencrypted PEM private key; convert it with:"
                     + " openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW");
         }
         try {
@@ -108,28 +111,28 @@ public final class PemFiles {
                 return der;
             }
             return new PrivateKeyInfo(
-                            SubjectPublicKeyInfo.getInstance(open.getEncoded()).getAlgorithm(),
+                            SubjectPublicKeyInfo.getInstance(publicKey.getEncoded()).getAlgorithm(),
                             ASN1Primitive.fromByteArray(der))
                     .getEncoded();
         } catch (IllegalArgumentException | IOException e) {
-            throw new IOException(file + " is damaged", e);
+            throw new IOException(file + " is corrupt", e);
         }
     }
 
-    /** Returns whether the one key checks what the other one signs. */
-    private static boolean belong(PrivateKey secret, PublicKey open) throws GeneralSecurityException {
-        byte[] words = "one pair".getBytes(StandardCharsets.UTF_8);
+    /** Returns whether the public key verifies a signature made with the private key. */
+    private static boolean isPair(PrivateKey privateKey, PublicKey publicKey) throws GeneralSecurityException {
+        byte[] probe = "one pair".getBytes(StandardCharsets.UTF_8);
         Signature signature = Signature.getInstance(
-                switch (open.getAlgorithm()) {
+                switch (publicKey.getAlgorithm()) {
                     case "RSA" -> "SHA256withRSA";
                     case "EC" -> "SHA256withECDSA";
-                    default -> open.getAlgorithm();
+                    default -> publicKey.getAlgorithm();
                 });
-        signature.initSign(secret);
-        signature.update(words);
+        signature.initSign(privateKey);
+        signature.update(probe);
         byte[] signed = signature.sign();
-        signature.initVerify(open);
-        signature.update(words);
+        signature.initVerify(publicKey);
+        signature.update(probe);
         return signature.verify(signed);
     }
 
@@ -137,9 +140,9 @@ public final class PemFiles {
         try {
             return TextFile.normalize(Files.readAllBytes(file));
         } catch (AccessDeniedException e) {
-            throw new IOException("this user may not read " + file, e);
+            throw new IOException("cannot read " + file + ": permission denied", e);
         } catch (NoSuchFileException e) {
-            throw new IOException("there is no file " + file, e);
+            throw new IOException(file + " does not exist", e);
         }
     }
 }

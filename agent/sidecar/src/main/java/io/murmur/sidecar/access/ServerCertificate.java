@@ -13,74 +13,73 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 
-/** The certificate that an API shows, from files that are renewed while the agent runs. */
+/** The API's TLS certificate, reloaded when its files are renewed. */
 public final class ServerCertificate {
-    /** A certificate that ends so soon should have been renewed, but for one that lives for a few days only. */
-    private static final Duration SOON = Duration.ofDays(7);
+    /** How long before expiry to warn, or a fifth of the certificate's lifetime if that is shorter. */
+    private static final Duration WARNING_MAX = Duration.ofDays(7);
 
-    private static final int SHARE = 5;
+    private static final int WARNING_DIVISOR = 5;
 
     private final String file;
-    private final FollowedFiles<Shown> shown;
+    private final FollowedFiles<Loaded> files;
     private final Troubles troubles;
     private final InstantSource clock;
 
-    /** @param soon from when on the end is near */
-    private record Shown(SslContext context, Instant soon, Instant end) {}
+    private record Loaded(SslContext context, Instant warnFrom, Instant expiry) {}
 
-    private ServerCertificate(String file, FollowedFiles<Shown> shown, Troubles troubles, InstantSource clock) {
+    private ServerCertificate(String file, FollowedFiles<Loaded> files, Troubles troubles, InstantSource clock) {
         this.file = file;
-        this.shown = shown;
+        this.files = files;
         this.troubles = troubles;
         this.clock = clock;
     }
 
     /**
-     * Reads a certificate with its chain, and its private key.
+     * Loads a certificate chain and its private key.
      *
-     * @throws IllegalArgumentException if one of the files has a fault
+     * @throws IllegalArgumentException if either file is invalid
      */
     public static ServerCertificate of(String file, String key, Troubles troubles, InstantSource clock) {
         Path certificate = Path.of(file);
-        Path secret = Path.of(key);
+        Path privateKey = Path.of(key);
         try {
-            FollowedFiles<Shown> shown =
-                    new FollowedFiles<>(List.of(certificate, secret), () -> read(PemFiles.pair(certificate, secret)));
-            return new ServerCertificate(file, shown, troubles, clock);
+            FollowedFiles<Loaded> files =
+                    new FollowedFiles<>(List.of(certificate, privateKey), () -> read(PemFiles.pair(certificate, privateKey)));
+            return new ServerCertificate(file, files, troubles, clock);
         } catch (IOException e) {
             throw new IllegalArgumentException("api.certificate: " + e.getMessage(), e);
         }
     }
 
-    private static Shown read(PemFiles.Pair pair) throws IOException {
-        X509Certificate own = pair.chain().getFirst();
-        Instant end = own.getNotAfter().toInstant();
-        Duration share = Duration.between(own.getNotBefore().toInstant(), end).dividedBy(SHARE);
+    private static Loaded read(PemFiles.Pair pair) throws IOException {
+        X509Certificate leaf = pair.chain().getFirst();
+        Instant expiry = leaf.getNotAfter().toInstant();
+        Duration warning = Duration.between(leaf.getNotBefore().toInstant(), expiry).dividedBy(WARNING_DIVISOR);
         SslContext context = SslContextBuilder.forServer(pair.key(), pair.chain())
                 .sslProvider(SslProvider.JDK)
                 .build();
-        return new Shown(context, end.minus(share.compareTo(SOON) < 0 ? share : SOON), end);
+        return new Loaded(context, expiry.minus(warning.compareTo(WARNING_MAX) < 0 ? warning : WARNING_MAX), expiry);
     }
 
-    /** Returns what new connections are to use. For any thread. */
+    /** Returns the context for new connections. Thread-safe. */
     public SslContext context() {
-        return shown.now().context;
+        return files.now().context;
     }
 
-    /** Looks whether the files or the time have changed anything. */
+    /** Reloads changed files, and reports a trouble if they are invalid or the certificate is about to expire. */
     public void look() {
-        String fault = shown.look();
-        Shown now = shown.now();
-        if (!fault.isEmpty()) {
+        String error = files.look();
+        Loaded active = files.now();
+        if (!error.isEmpty()) {
             troubles.begin(
-                    Trouble.CERTIFICATE, fault + ". Until that is mended, the API shows its certificate from before");
-        } else if (clock.instant().isBefore(now.soon)) {
-            troubles.end(Trouble.CERTIFICATE, "the API's certificate " + file + " is in order again");
+                    Trouble.CERTIFICATE, error + ". The API uses its previous certificate until this is fixed");
+        } else if (clock.instant().isBefore(active.warnFrom)) {
+            troubles.end(Trouble.CERTIFICATE, "the API's certificate " + file + " is valid again");
         } else {
-            String when = clock.instant().isBefore(now.end) ? " ends at " : " ended at ";
+            String when = clock.instant().isBefore(active.expiry) ? " expires at " : " expired at ";
             troubles.begin(
                     Trouble.CERTIFICATE,
-                    "the API's certificate" + when + now.end + ": put a new one in the place of " + file);
+                    "the API's certificate" + when + active.expiry + ": replace " + file);
         }
     }
 }

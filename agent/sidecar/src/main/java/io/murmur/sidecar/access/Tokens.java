@@ -23,24 +23,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The tokens that an agent's API accepts. Their file has a line for each: its name, its role and its SHA-256.
+ * The tokens that the API accepts. Their file has one line per token: name, role and SHA-256 hash.
  *
- * <p>One round of a fast hash is enough, because a token is 256 random bits. Nobody can try them all. Slow hashes protect
- * passwords, which people choose.
+ * <p>A single round of a fast hash is enough because a token is 256 random bits. Slow hashes are for passwords, which
+ * people choose.
  */
 public final class Tokens {
-    /** Tells people and programs that search for secrets what they have found. */
+    /** Makes a leaked token recognisable to people and secret scanners. */
     private static final String PREFIX = "murmur_";
 
     private static final int SECRET_BYTES = 32;
     private static final Pattern NAME = Pattern.compile("[\\w.@-]{1,64}");
     private static final Pattern LINE = Pattern.compile("(\\S+)\\s+(read|write|admin)\\s+([0-9a-fA-F]{64})");
-    private static final Set<PosixFilePermission> OPEN =
+    private static final Set<PosixFilePermission> WRITABLE_BY_OTHERS =
             Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
 
     private final List<Known> known;
 
-    /** @param hash in hexadecimal */
+    /** @param hash in lower-case hexadecimal */
     private record Known(Caller caller, String hash) {}
 
     private Tokens(List<Known> known) {
@@ -48,9 +48,10 @@ public final class Tokens {
     }
 
     /**
-     * Reads a file with tokens.
+     * Reads a token file.
      *
-     * @throws IOException with the line and what is wrong with it
+     * @throws IOException if the file is unreadable, writable by others or malformed; the message names the malformed
+     *     line
      */
     public static Tokens read(Path file) throws IOException {
         List<String> lines = lines(file);
@@ -62,7 +63,7 @@ public final class Tokens {
             }
             Matcher parts = LINE.matcher(line);
             if (!parts.matches() || !isName(parts.group(1))) {
-                // the line itself must not get into a log: it may be a token
+                // never log the line itself: it may contain a token
                 throw new IOException(file + ":" + (i + 1)
                         + ": expected NAME ROLE HASH, as `murmur token` writes it, with the role read, write or admin");
             }
@@ -75,43 +76,43 @@ public final class Tokens {
     private static List<String> lines(Path file) throws IOException {
         try {
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")
-                    && !Collections.disjoint(Files.getPosixFilePermissions(file), OPEN)) {
-                throw new IOException("others may write to " + file + "; mend it by: chmod go-w " + file);
+                    && !Collections.disjoint(Files.getPosixFilePermissions(file), WRITABLE_BY_OTHERS)) {
+                throw new IOException(file + " is writable by other users; run: chmod go-w " + file);
             }
             return TextFile.lines(file);
         } catch (AccessDeniedException e) {
-            throw new IOException("this user may not read " + file, e);
+            throw new IOException("cannot read " + file + ": permission denied", e);
         } catch (NoSuchFileException e) {
-            throw new IOException("there is no file " + file + " with tokens; `murmur token` makes one", e);
+            throw new IOException(file + " does not exist; create it with `murmur token`", e);
         } catch (EncodingException e) {
             throw new IOException(e.about(file), e);
         }
     }
 
-    /** Returns whether a token may have this name. */
+    /** Returns whether this is a valid name for a token. */
     public static boolean isName(String name) {
         return NAME.matcher(name).matches();
     }
 
-    /** Makes a token. */
+    /** Generates a random token. */
     public static String make(SecureRandom random) {
         byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
     }
 
-    /** Returns the line for a token in the file. */
+    /** Returns the line that represents a token in the file. */
     public static String line(String name, AccessRole role, String token) {
         return name + " " + role.word() + " " + hash(token);
     }
 
-    /** Returns the owner of a token; a stranger if it is none. Takes the same time for every token that it does not know. */
+    /** Returns the owner of a token, or {@link Caller#STRANGER}. Compares in constant time. */
     public Caller caller(String token) {
         byte[] hash = bytes(hash(token));
         Caller caller = Caller.STRANGER;
-        for (Known one : known) {
-            if (MessageDigest.isEqual(bytes(one.hash), hash)) {
-                caller = one.caller;
+        for (Known candidate : known) {
+            if (MessageDigest.isEqual(bytes(candidate.hash), hash)) {
+                caller = candidate.caller;
             }
         }
         return caller;

@@ -32,14 +32,14 @@ public final class TrustedCertificates {
 
     private TrustedCertificates() {}
 
-    /** Returns a context that trusts the authorities in one file, and no others. */
+    /** Returns a context that trusts only the authorities in this file. */
     public static SSLContext in(Path file) throws IOException, GeneralSecurityException {
         return trusting(PemFiles.certificates(file));
     }
 
     /**
-     * Adds the machine's authorities to those that the JVM trusts by default, unless the user names a trust store. An installed
-     * Murmur has its own runtime, which knows nothing of the machine. Thread-safe; only the first call has an effect.
+     * Adds the system's authorities to the JVM's defaults, unless the user has set a trust store. The runtime bundled
+     * with Murmur does not know them otherwise. Thread-safe; only the first call has an effect.
      */
     public static synchronized void addThoseOfTheMachine() {
         if (installed || System.getProperty("javax.net.ssl.trustStore") != null) {
@@ -49,12 +49,12 @@ public final class TrustedCertificates {
         Optional<Path> bundle = bundle(System.getenv("SSL_CERT_FILE"));
         try {
             if (bundle.isPresent()) {
-                SSLContext.setDefault(besideThoseOfTheRuntime(bundle.get()));
+                SSLContext.setDefault(withRuntimeAuthorities(bundle.get()));
             }
         } catch (IOException | GeneralSecurityException e) {
             LOG.log(
                     Logger.Level.WARNING,
-                    "cannot read the certificate authorities of this machine: {0}",
+                    "cannot read the system certificate authorities: {0}",
                     e.getMessage());
         }
     }
@@ -65,7 +65,7 @@ public final class TrustedCertificates {
                 : Optional.of(Path.of(named));
     }
 
-    private static SSLContext besideThoseOfTheRuntime(Path bundle) throws IOException, GeneralSecurityException {
+    private static SSLContext withRuntimeAuthorities(Path bundle) throws IOException, GeneralSecurityException {
         List<X509Certificate> all = new ArrayList<>(PemFiles.certificates(bundle));
         Stream.of(managers(null))
                 .map(X509TrustManager.class::cast)

@@ -1,4 +1,4 @@
-/** Says which callers may use an agent's API: roles, tokens and certificates. Records what they change. */
+/** API access control: roles, tokens, TLS certificates and the audit log. */
 @NullMarked
 package io.murmur.sidecar.access;
 

@@ -3,40 +3,40 @@ package io.murmur.sidecar.http;
 import java.util.Locale;
 
 /**
- * Reads an Accept header: how much a client wants each type of answer (RFC 9110, section 12.5.1).
+ * An {@code Accept} header: the client's preference for each media type (RFC 9110, section 12.5.1).
  *
  * @param header such as {@code application/octet-stream, application/json;q=0.5}
  */
 record Accept(String header) {
-    private static final int BY_NAME = 3;
+    private static final int EXACT = 3;
 
-    /** What the header says of a type: how closely it names the type, 0 for not at all, and its quality, 0 to 1. */
-    private record Wish(int closeness, double quality) {}
+    /** The most specific media range that matches a type. Specificity is 0 if none does, and quality is 0 to 1. */
+    private record Match(int specificity, double quality) {}
 
     /**
-     * Returns whether to answer with {@code type} instead of {@code otherwise}. A client without a preference gets the latter.
+     * Returns whether the client prefers {@code type} to {@code otherwise}. Without a preference it gets the latter.
      */
     boolean prefers(String type, String otherwise) {
-        Wish wish = wish(type);
-        double other = wish(otherwise).quality();
-        return wish.quality() > other || (wish.quality() == other && other > 0 && wish.closeness() == BY_NAME);
+        Match match = match(type);
+        double other = match(otherwise).quality();
+        return match.quality() > other || (match.quality() == other && other > 0 && match.specificity() == EXACT);
     }
 
-    private Wish wish(String type) {
-        Wish closest = new Wish(0, 0);
+    private Match match(String type) {
+        Match best = new Match(0, 0);
         for (String range : header.toLowerCase(Locale.ROOT).split(",", -1)) {
             String[] parts = range.split(";", -1);
-            int closeness = closeness(parts[0].strip(), type);
-            if (closeness > closest.closeness()) {
-                closest = new Wish(closeness, quality(parts));
+            int specificity = specificity(parts[0].strip(), type);
+            if (specificity > best.specificity()) {
+                best = new Match(specificity, quality(parts));
             }
         }
-        return closest;
+        return best;
     }
 
-    private static int closeness(String range, String type) {
+    private static int specificity(String range, String type) {
         if (range.equals(type)) {
-            return BY_NAME;
+            return EXACT;
         }
         if (range.equals(type.substring(0, type.indexOf('/')) + "/*")) {
             return 2;

@@ -10,19 +10,19 @@ import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the callers of one address get in, and what is recorded of them.
+ * The authentication, TLS and auditing of one listener.
  *
- * @param door asks for tokens; null where everybody that reaches the address is trusted
- * @param certificate that the address shows; null where it speaks plain HTTP
- * @param changes the record of requests that change something; null if there is none
+ * @param authenticator null if every caller is trusted
+ * @param certificate null for plain HTTP
+ * @param auditLog null if auditing is off
  */
 record Access(
-        @Nullable TokenAuthenticator door,
+        @Nullable TokenAuthenticator authenticator,
         @Nullable ServerCertificate certificate,
-        @Nullable AuditLog changes) implements AutoCloseable {
+        @Nullable AuditLog auditLog) implements AutoCloseable {
     static final Access OPEN = new Access(null, null, null);
 
-    /** @throws IllegalArgumentException if a file that the configuration names has a fault */
+    /** @throws IllegalArgumentException if a configured file is invalid */
     static Access of(Config.Api api, Troubles troubles) {
         return new Access(
                 api.tokens().isEmpty() ? null : new TokenAuthenticator(api.tokens(), troubles),
@@ -34,28 +34,28 @@ record Access(
                         : new AuditLog(api.audit(), api.auditSize().bytes(), api.auditFiles(), troubles));
     }
 
-    /** Returns the access by a Unix socket, whose file says which users it is for. */
+    /** Returns the settings for the Unix socket, where file permissions control access. */
     Access bySocket() {
-        return new Access(null, null, changes);
+        return new Access(null, null, auditLog);
     }
 
-    /** Returns the sender of a request with these headers; a stranger if that needs a token and there is no valid one. */
+    /** Authenticates a request. The caller is anonymous if a token is required and none is valid. */
     Caller caller(HttpHeaders headers) {
-        return door == null ? Caller.TRUSTED : door.caller(headers);
+        return authenticator == null ? Caller.TRUSTED : authenticator.caller(headers);
     }
 
-    /** Looks whether files have changed. Returns whether other callers than before may get in. */
+    /** Reloads changed files. Returns whether the tokens were reloaded. */
     boolean look() {
         if (certificate != null) {
             certificate.look();
         }
-        return door != null && door.look();
+        return authenticator != null && authenticator.look();
     }
 
     @Override
     public void close() {
-        if (changes != null) {
-            changes.close();
+        if (auditLog != null) {
+            auditLog.close();
         }
     }
 }

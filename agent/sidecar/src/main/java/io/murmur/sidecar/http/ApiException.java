@@ -1,6 +1,6 @@
 package io.murmur.sidecar.http;
 
-/** A request that is answered with a {@link Problem}. */
+/** Aborts a request with a {@link Problem} response. */
 public final class ApiException extends Exception {
     private final transient Problem problem;
 

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A request of the API. It does not refer to buffers of the connection, so it can be kept. */
+/** An API request. It holds no buffers of the connection, so it may be retained. */
 public final class ApiRequest {
     private static final int PARAMETERS_MAX = 64;
 
@@ -69,11 +69,11 @@ public final class ApiRequest {
         try {
             return new QueryStringDecoder(query, StandardCharsets.UTF_8, false, PARAMETERS_MAX, true).parameters();
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest("the address makes no sense"));
+            throw new ApiException(Problem.badRequest("malformed request target"));
         }
     }
 
-    /** Returns this request for the handler of a route, which reads the key from the path. */
+    /** Binds this request to its route, which locates the key in the path. */
     ApiRequest by(Route route) {
         return new ApiRequest(caller, method, path, parameters, headers, body, creation, route);
     }
@@ -82,7 +82,7 @@ public final class ApiRequest {
         return caller;
     }
 
-    /** Throws if the caller has less than this role. */
+    /** Throws a 401 or 403 problem unless the caller has this role. */
     void check(AccessRole needed) throws ApiException {
         if (caller.role().includes(needed)) {
             return;
@@ -100,7 +100,7 @@ public final class ApiRequest {
         return method;
     }
 
-    /** Returns the path as it was sent. */
+    /** Returns the path, still percent-encoded. */
     String path() {
         return path;
     }
@@ -116,7 +116,7 @@ public final class ApiRequest {
         return creation;
     }
 
-    /** Returns a header. Several lines of one header become one list (RFC 9110, section 5.3). Null if there is none. */
+    /** Returns a header, or null. Repeated headers are joined with commas (RFC 9110, section 5.3). */
     @Nullable
     public String header(CharSequence name) {
         List<String> lines = headers.getAll(name);
@@ -129,7 +129,7 @@ public final class ApiRequest {
         return accept != null && new Accept(accept).prefers(type, "application/json");
     }
 
-    /** Throws if there is an unknown parameter, because a misspelt one must not be ignored. */
+    /** Rejects unknown query parameters, so that a misspelt one is not silently ignored. */
     void allow(List<Parameter> known) throws ApiException {
         List<String> names = known.stream()
                 .filter(parameter -> !parameter.header())
@@ -139,31 +139,31 @@ public final class ApiRequest {
             if (!names.contains(given)) {
                 String allowed = names.isEmpty() ? "none" : String.join(", ", names);
                 throw new ApiException(
-                        Problem.badRequest("unknown parameter \"" + given + "\", known are: " + allowed));
+                        Problem.badRequest("unknown parameter \"" + given + "\"; allowed: " + allowed));
             }
         }
     }
 
-    /** Returns the value of a parameter, or its default. Null if there is neither. */
+    /** Returns the value of a parameter, or its default, or null if it has neither. */
     @Nullable
     public String text(Parameter parameter) {
         String sent = sent(parameter);
-        return sent == null ? parameter.standard() : sent;
+        return sent == null ? parameter.defaultValue() : sent;
     }
 
-    /** Returns what was sent for a parameter. Null if nothing was. */
+    /** Returns the value of a parameter, or null if the client did not send it. */
     @Nullable
     public String sent(Parameter parameter) {
         List<String> values = parameters.get(parameter.name());
         return values == null || values.isEmpty() ? null : values.getFirst();
     }
 
-    /** Returns all values that were sent for a parameter, which may be repeated. */
+    /** Returns all values of a repeatable parameter. */
     public List<String> all(Parameter parameter) {
         return parameters.getOrDefault(parameter.name(), List.of());
     }
 
-    /** Returns a number. Throws if it is out of the parameter's range. */
+    /** Returns the value of an integer parameter. Throws if it is malformed or out of range. */
     public int number(Parameter parameter) throws ApiException {
         try {
             int number = Integer.parseInt(String.valueOf(text(parameter)));
@@ -171,7 +171,7 @@ public final class ApiRequest {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // refused below
+            // rejected below
         }
         throw parameter.refused();
     }
@@ -181,26 +181,26 @@ public final class ApiRequest {
         return parameter.parseDuration(String.valueOf(text(parameter)));
     }
 
-    /** Returns one of the parameter's words. Throws if it is another one. */
+    /** Returns the value of an enumerated parameter. Throws if it is not one of the options. */
     public String choice(Parameter parameter) throws ApiException {
         String text = String.valueOf(text(parameter));
-        if (parameter.values() instanceof Parameter.Choice(List<String> words) && words.contains(text)) {
+        if (parameter.values() instanceof Parameter.Choice(List<String> options) && options.contains(text)) {
             return text;
         }
         throw parameter.refused();
     }
 
-    /** Returns the scope of the request, which is the whole swarm by default. */
+    /** Returns the {@code scope} parameter, which defaults to the swarm. */
     public Scope scope() throws ApiException {
         return Scope.valueOf(choice(Parameter.SCOPE).toUpperCase(Locale.ROOT));
     }
 
-    /** Decodes what stands in the path for the name in braces. A slash in it needs no escape. */
+    /** Returns the percent-decoded path parameter. It may contain unescaped slashes. */
     public byte[] key() throws ApiException {
-        int begins = route == null ? 0 : route.prefix().length();
+        int start = route == null ? 0 : route.prefix().length();
         int suffix =
-                route == null || begins == path.length() ? 0 : route.suffix().length();
-        return percentDecoded(path.substring(begins, path.length() - suffix));
+                route == null || start == path.length() ? 0 : route.suffix().length();
+        return percentDecoded(path.substring(start, path.length() - suffix));
     }
 
     private static byte[] percentDecoded(String text) throws ApiException {
@@ -211,9 +211,9 @@ public final class ApiRequest {
                 out.write(raw[i]);
                 continue;
             }
-            boolean whole = i + 2 < raw.length;
-            int high = whole ? Character.digit(raw[i + 1], 16) : -1;
-            int low = whole ? Character.digit(raw[i + 2], 16) : -1;
+            boolean complete = i + 2 < raw.length;
+            int high = complete ? Character.digit(raw[i + 1], 16) : -1;
+            int low = complete ? Character.digit(raw[i + 2], 16) : -1;
             if (high < 0 || low < 0) {
                 throw new ApiException(
                         Problem.badRequest("a % in the path must be followed by two hexadecimal digits"));

@@ -8,23 +8,23 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An answer of the API, before it is written as HTTP. */
+/** An API response, before it is encoded as HTTP. */
 public final class ApiResponse {
     private static final String PROBLEM = "application/problem+json";
 
     final int status;
     final String type;
     final byte[] body;
-    /** Sends events instead of a body. Null if there is a body. */
+    /** Produces a streamed body; null if the body is complete. */
     final @Nullable Stream stream;
 
     final Map<String, String> headers = new LinkedHashMap<>();
 
-    /** The version of the entry that the request wrote; null if it wrote none. */
+    /** The version of the entry that the request wrote, for the audit log; null if it wrote none. */
     @Nullable
     public String written;
 
-    /** The keys of several entries that the request wrote, for people; null if it wrote one, or none. */
+    /** The keys that a batch wrote, for the audit log; null for other requests. */
     @Nullable
     public List<String> keys;
 
@@ -35,10 +35,10 @@ public final class ApiResponse {
         this.stream = stream;
     }
 
-    /** An answer that goes on until the connection ends. */
+    /** A response body that is written incrementally. */
     @FunctionalInterface
     public interface Stream {
-        /** Begins to send events to a connection, on its loop. */
+        /** Starts writing to a connection. Runs on its event loop. */
         ChangeStream begin(Channel channel);
     }
 
@@ -50,17 +50,14 @@ public final class ApiResponse {
         return new ApiResponse(200, "application/octet-stream", body, null);
     }
 
-    /** Makes an answer for browsers. */
     static ApiResponse file(String type, byte[] body) {
         return new ApiResponse(200, type, body, null);
     }
 
-    /** Makes the answer for a browser that is to look elsewhere. */
     static ApiResponse elsewhere(String address) {
         return new ApiResponse(302, "", new byte[0], null).with("Location", address);
     }
 
-    /** Makes an answer of headers only. */
     public static ApiResponse nothing() {
         return new ApiResponse(204, "", new byte[0], null);
     }
@@ -69,12 +66,11 @@ public final class ApiResponse {
         return new ApiResponse(200, "text/event-stream", new byte[0], stream);
     }
 
-    /** Makes an answer whose bytes are sent as they are produced. */
+    /** Returns a response that streams bytes as they are produced. */
     public static ApiResponse download(Stream stream) {
         return new ApiResponse(200, "application/octet-stream", new byte[0], stream);
     }
 
-    /** Makes the answer for a client that has the current version already. */
     public static ApiResponse notModified() {
         return new ApiResponse(304, "", new byte[0], null);
     }
@@ -91,18 +87,18 @@ public final class ApiResponse {
         };
     }
 
-    /** Returns whether the agent failed to answer. A document about an agent that is not ready is an answer, even with a 503. */
+    /** Returns whether this is a server error. The 503 health document of an agent that is not ready is not one. */
     boolean failed() {
         return status >= 500 && type.equals(PROBLEM);
     }
 
-    /** Returns this answer for a request that wrote an entry. */
+    /** Records for the audit log that the request wrote this entry. */
     public ApiResponse wrote(Entry entry) {
         written = Version.text(entry.version());
         return this;
     }
 
-    /** Returns this answer for a request that wrote several entries. */
+    /** Records for the audit log that the request wrote these keys. */
     public ApiResponse wrote(List<String> labels) {
         keys = labels;
         return this;

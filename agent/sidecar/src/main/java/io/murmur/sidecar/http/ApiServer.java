@@ -2,7 +2,7 @@ package io.murmur.sidecar.http;
 
 import java.net.InetSocketAddress;
 
-/** Answers requests at one address. */
+/** Serves requests on one address. */
 public final class ApiServer implements AutoCloseable {
     private final RequestThreads threads;
     private final Listener listener;

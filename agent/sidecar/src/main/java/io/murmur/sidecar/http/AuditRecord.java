@@ -14,18 +14,18 @@ import jdk.net.UnixDomainPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of the record of changes. It has no values, and of a request's parameters only those that name an entry.
+ * One line of the audit log. It contains no values, and only those parameters that identify an entry.
  *
- * @param time when it was answered
- * @param name of the caller's token, or of its user on this machine; null if it is not known
- * @param address of the caller; {@code unix} for the Unix socket
- * @param path as it was sent, with the key
- * @param scope of the key; null where the swarm's is meant
- * @param writers of the key; null if everybody may write it
- * @param prefixes of the keys that were deleted together; null for other requests
- * @param keys that were written together; null for other requests
- * @param status of the answer
- * @param version of the entry that was written; null if none was
+ * @param time when the request completed
+ * @param name the caller's token name or local user; null if unknown
+ * @param address the caller's address; {@code unix} for the Unix socket
+ * @param path as sent, including the key
+ * @param scope null if the request did not specify one
+ * @param writers null if the key has no restricted writers
+ * @param prefixes the prefixes of a bulk delete; null for other requests
+ * @param keys the keys of a batch; null for other requests
+ * @param status the response status
+ * @param version the version written; null if there is none
  */
 record AuditRecord(
         String time,
@@ -39,23 +39,23 @@ record AuditRecord(
         @Nullable List<String> keys,
         int status,
         @Nullable String version) {
-    private static final Set<String> CHANGING = Set.of("PUT", "POST", "DELETE");
+    private static final Set<String> MUTATING = Set.of("PUT", "POST", "DELETE");
 
     /**
-     * Records a request if it may have changed something. What strangers ask is left out: it changes nothing, and would push out
-     * the rest.
+     * Logs a request that may have changed state. Unauthenticated requests are skipped: they change nothing, and could
+     * flood the log.
      *
-     * @param log null if nobody wants a record
+     * @param log null if auditing is off
      */
-    static void add(@Nullable AuditLog log, Channel connection, ApiRequest request, ApiResponse answer) {
+    static void add(@Nullable AuditLog log, Channel connection, ApiRequest request, ApiResponse response) {
         if (log != null
-                && CHANGING.contains(request.method())
+                && MUTATING.contains(request.method())
                 && request.caller().role() != AccessRole.ANYBODY) {
-            log.add(Json.text(of(connection, request, answer)));
+            log.add(Json.text(of(connection, request, response)));
         }
     }
 
-    private static AuditRecord of(Channel connection, ApiRequest request, ApiResponse answer) {
+    private static AuditRecord of(Channel connection, ApiRequest request, ApiResponse response) {
         String name = request.caller().name();
         InetSocketAddress remote = connection.remoteAddress() instanceof InetSocketAddress address ? address : null;
         return new AuditRecord(
@@ -67,12 +67,12 @@ record AuditRecord(
                 request.sent(Parameter.SCOPE),
                 request.sent(Parameter.WRITERS),
                 request.sent(Parameter.PREFIX) == null ? null : request.all(Parameter.PREFIX),
-                answer.keys,
-                answer.status,
-                answer.written);
+                response.keys,
+                response.status,
+                response.written);
     }
 
-    /** Asks the system for the user at the other end of a Unix socket. That may take a while. */
+    /** Looks up the user at the other end of a Unix socket. May block. */
     private static @Nullable String user(Channel connection) {
         UnixDomainPrincipal peer =
                 connection.config().getOption(NioChannelOption.of(ExtendedSocketOptions.SO_PEERCRED));

@@ -2,10 +2,7 @@ package io.murmur.sidecar.http;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Limits the memory of request bodies, for all connections together. A body counts until its request is answered. For any
- * thread.
- */
+/** Limits the memory of request bodies across connections. A body counts until its response is written. Thread-safe. */
 final class BodyBudget {
     private final long bytesMax;
     private final AtomicLong bytes = new AtomicLong();
@@ -15,30 +12,30 @@ final class BodyBudget {
     }
 
     /**
-     * Takes a sixteenth of the heap, because a body is in memory several times while it is written. The longest body always
-     * fits.
+     * Allows a sixteenth of the heap, because a write copies its body several times. One body of the maximum size
+     * always fits.
      */
     static BodyBudget fitting(int bodyBytesMax) {
         return new BodyBudget(Math.max(bodyBytesMax, Runtime.getRuntime().maxMemory() / 16));
     }
 
-    /** There is no memory for another body. */
+    /** The budget has no space for another body. */
     static final class CrowdedException extends Exception {
         CrowdedException() {
             super("too many bodies", null, false, false);
         }
     }
 
-    /** Reserves memory. Returns false if there is not enough. */
-    boolean take(long more) {
+    /** Reserves memory. Returns false if the budget is exhausted. */
+    boolean tryReserve(long more) {
         boolean fits = bytes.addAndGet(more) <= bytesMax;
         if (!fits) {
-            give(more);
+            release(more);
         }
         return fits;
     }
 
-    void give(long less) {
-        bytes.addAndGet(-less);
+    void release(long freed) {
+        bytes.addAndGet(-freed);
     }
 }

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.http;
 
-/** Sends changes to a connection until it ends. */
+/** A streaming response that writes to a connection until it closes. */
 public interface ChangeStream {
-    /** Sends as much as the connection takes, on its loop. */
+    /** Writes pending data while the connection is writable. Runs on its event loop. */
     void drain();
 }

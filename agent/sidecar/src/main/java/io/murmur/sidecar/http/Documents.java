@@ -8,23 +8,20 @@ import java.util.HexFormat;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes values for the API's JSON documents. Each feature declares its documents as records in a class named
- * {@code ...Documents}, whose comments become the descriptions in {@code docs/openapi.yaml}.
- */
+/** Encodes ids, bytes and enum constants for JSON documents and for display. */
 public final class Documents {
-    /** Marks bytes that are shown in Base64. */
+    /** The prefix of a value that is displayed as Base64. */
     public static final String BASE64 = "base64:";
 
     private Documents() {}
 
-    /** Shows bytes as text, or in Base64 if they are not UTF-8. Two values never look the same. */
+    /** Returns bytes as text, or as Base64 if they are not UTF-8. Different values never look the same. */
     public static String forPeople(byte[] value) {
         String text = text(value);
         return text == null ? BASE64 + base64(value) : unmistakable(text);
     }
 
-    /** Shows a text in Base64 if it could be taken for Base64 otherwise. */
+    /** Returns the text, or its Base64 form if the text itself starts with {@link #BASE64}. */
     public static String unmistakable(String text) {
         return text.startsWith(BASE64) ? BASE64 + base64(text.getBytes(StandardCharsets.UTF_8)) : text;
     }

@@ -8,12 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Server-sent events on one connection. A comment line is sent as a heartbeat when there are no events. Belongs to the
- * connection's loop.
+ * Writes server-sent events to one connection, and a comment line as a heartbeat while it is idle. Runs on the
+ * connection's event loop.
  */
 public final class EventStream {
     private final Channel channel;
-    private boolean silent;
+    private boolean idle;
 
     public EventStream(Channel channel) {
         this.channel = channel;
@@ -23,13 +23,13 @@ public final class EventStream {
         return channel;
     }
 
-    /** Starts the heartbeat, and calls {@code end} when the connection ends. */
-    public void begin(long heartbeatNanos, Runnable end) {
-        var beat = channel.eventLoop()
-                .scheduleAtFixedRate(this::beat, heartbeatNanos, heartbeatNanos, TimeUnit.NANOSECONDS);
+    /** Starts the heartbeat, and runs {@code onClose} when the connection closes. */
+    public void begin(long heartbeatNanos, Runnable onClose) {
+        var heartbeat = channel.eventLoop()
+                .scheduleAtFixedRate(this::heartbeat, heartbeatNanos, heartbeatNanos, TimeUnit.NANOSECONDS);
         var _ = channel.closeFuture().addListener(closed -> {
-            end.run();
-            beat.cancel(false);
+            onClose.run();
+            heartbeat.cancel(false);
         });
     }
 
@@ -46,13 +46,12 @@ public final class EventStream {
         };
     }
 
-    /** Returns whether the connection takes more now. */
     public boolean takes() {
         return channel.isActive() && channel.isWritable();
     }
 
     public void say(String event, String id, String data) {
-        silent = false;
+        idle = false;
         write("event: " + event + "\nid: " + id + "\ndata: " + data + "\n\n");
     }
 
@@ -60,12 +59,12 @@ public final class EventStream {
         channel.flush();
     }
 
-    private void beat() {
-        if (silent && channel.isWritable()) {
+    private void heartbeat() {
+        if (idle && channel.isWritable()) {
             write(": still here\n\n");
             channel.flush();
         }
-        silent = true;
+        idle = true;
     }
 
     private void write(String text) {

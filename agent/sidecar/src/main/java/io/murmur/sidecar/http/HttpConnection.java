@@ -27,31 +27,31 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One client connection. It answers requests one after the other, until one of them becomes a watch. */
+/** One client connection. Handles requests in order, until one of them starts a stream. */
 final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final int LINGER_SECONDS = 5;
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US);
 
-    /** Is made in advance, because a request may fail for lack of memory. */
+    /** Preallocated, because a request may fail for lack of memory. */
     private static final ApiResponse FAILED = ApiResponse.problem(Problem.of(ProblemKind.INTERNAL, "see its log"));
 
-    private final ServerContext service;
-    private final RequestAssembler inbox;
+    private final ServerContext server;
+    private final RequestAssembler assembler;
     private @Nullable ChangeStream watch;
-    private boolean answering;
+    private boolean responsePending;
 
     /**
-     * What the answer needs to know of its request.
+     * The properties of a request that affect how its response is written.
      *
-     * @param old whether the client speaks HTTP/1.0
+     * @param http10 whether the client uses HTTP/1.0
      * @param keepAlive whether another request may follow
      */
-    private record Turn(boolean head, boolean old, boolean keepAlive, Tracing tracing) {}
+    private record Exchange(boolean head, boolean http10, boolean keepAlive, Tracing tracing) {}
 
-    HttpConnection(ServerContext service, RequestAssembler inbox) {
-        this.service = service;
-        this.inbox = inbox;
+    HttpConnection(ServerContext server, RequestAssembler assembler) {
+        this.server = server;
+        this.assembler = assembler;
     }
 
     @Override
@@ -63,103 +63,103 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest http) {
         Target target = Target.of(http.uri());
-        Tracing tracing = Tracing.begin(service, http, target);
-        boolean understood =
+        Tracing tracing = Tracing.begin(server, http, target);
+        boolean valid =
                 http.decoderResult().isSuccess() && http.protocolVersion().majorVersion() == 1;
-        boolean keepAlive = understood && HttpUtil.isKeepAlive(http);
-        boolean old = http.protocolVersion().compareTo(HttpVersion.HTTP_1_1) < 0;
-        Turn turn = new Turn(http.method().equals(HttpMethod.HEAD), old, keepAlive, tracing);
-        answering = true;
+        boolean keepAlive = valid && HttpUtil.isKeepAlive(http);
+        boolean http10 = http.protocolVersion().compareTo(HttpVersion.HTTP_1_1) < 0;
+        Exchange exchange = new Exchange(http.method().equals(HttpMethod.HEAD), http10, keepAlive, tracing);
+        responsePending = true;
         try {
-            service.gate().check(http, target);
-            refusePlain(context);
-            Caller caller = service.access().caller(http.headers());
+            server.guard().check(http, target);
+            requireTls(context);
+            Caller caller = server.access().caller(http.headers());
             ApiRequest request = ApiRequest.of(caller, http, target, tracing.creation());
-            service.answering().execute(request, () -> answer(context, request, turn));
+            server.threads().execute(request, () -> handle(context, request, exchange));
         } catch (ApiException e) {
-            write(context, ApiResponse.problem(e.problem()), turn);
+            write(context, ApiResponse.problem(e.problem()), exchange);
         } catch (RejectedExecutionException e) {
             var _ = context.close();
         }
     }
 
-    /** Refuses a request that comes without TLS although the API has a certificate. */
-    private void refusePlain(ChannelHandlerContext context) throws ApiException {
-        if (service.access().certificate() != null && context.pipeline().get(SslHandler.class) == null) {
+    /** Rejects a plaintext request if the API has a certificate. */
+    private void requireTls(ChannelHandlerContext context) throws ApiException {
+        if (server.access().certificate() != null && context.pipeline().get(SslHandler.class) == null) {
             throw new ApiException(Problem.of(ProblemKind.PLAIN, "ask by https://"));
         }
     }
 
-    /** Answers a request, even after a failure. The connection answers nothing else before. */
-    private void answer(ChannelHandlerContext context, ApiRequest request, Turn turn) {
-        ApiResponse[] answer = {FAILED};
+    /** Runs the handler. Always writes a response, even after an error, because later requests wait for it. */
+    private void handle(ChannelHandlerContext context, ApiRequest request, Exchange exchange) {
+        ApiResponse[] response = {FAILED};
         try {
-            answer[0] = turn.tracing.within(() -> service.routes().answer(request));
+            response[0] = exchange.tracing.within(() -> server.routes().dispatch(request));
         } catch (RuntimeException | Error e) {
-            failed(request, e);
+            logFailure(request, e);
         }
         try {
-            AuditRecord.add(service.access().changes(), context.channel(), request, answer[0]);
+            AuditRecord.add(server.access().auditLog(), context.channel(), request, response[0]);
         } catch (RuntimeException e) {
-            failed(request, e);
+            logFailure(request, e);
         } finally {
-            context.executor().execute(() -> write(context, answer[0], turn));
+            context.executor().execute(() -> write(context, response[0], exchange));
         }
     }
 
-    private static void failed(ApiRequest request, Throwable why) {
+    private static void logFailure(ApiRequest request, Throwable cause) {
         System.getLogger(HttpConnection.class.getName())
-                .log(System.Logger.Level.ERROR, "a request failed: " + request.path(), why);
+                .log(System.Logger.Level.ERROR, "a request failed: " + request.path(), cause);
     }
 
-    // --- answers ---------------------------------------------------------------------------------------------------
+    // --- responses -------------------------------------------------------------------------------------------------
 
-    private void write(ChannelHandlerContext context, ApiResponse answer, Turn turn) {
-        answering = false;
-        if (answer.stream != null && !turn.head) {
-            watch(context, answer, answer.stream, turn);
+    private void write(ChannelHandlerContext context, ApiResponse response, Exchange exchange) {
+        responsePending = false;
+        if (response.stream != null && !exchange.head) {
+            watch(context, response, response.stream, exchange);
             return;
         }
-        turn.tracing.end(answer);
-        HttpResponse response = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status), Unpooled.wrappedBuffer(answer.body));
-        describe(response, answer);
-        boolean bare = answer.status == HttpResponseStatus.NO_CONTENT.code()
-                || answer.status == HttpResponseStatus.NOT_MODIFIED.code();
-        if (answer.stream == null && !bare) {
-            response.headers().set(HttpHeaderNames.CONTENT_LENGTH, answer.body.length);
+        exchange.tracing.end(response);
+        HttpResponse message = new DefaultFullHttpResponse(
+                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status), Unpooled.wrappedBuffer(response.body));
+        setHeaders(message, response);
+        boolean bodiless = response.status == HttpResponseStatus.NO_CONTENT.code()
+                || response.status == HttpResponseStatus.NOT_MODIFIED.code();
+        if (response.stream == null && !bodiless) {
+            message.headers().set(HttpHeaderNames.CONTENT_LENGTH, response.body.length);
         }
-        if (!turn.keepAlive) {
-            response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        } else if (turn.old) {
-            response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
+        if (!exchange.keepAlive) {
+            message.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        } else if (exchange.http10) {
+            message.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
         }
-        ChannelFuture written = context.writeAndFlush(response);
+        ChannelFuture written = context.writeAndFlush(message);
         var _ = written.addListener(done -> {
-            if (turn.keepAlive) {
+            if (exchange.keepAlive) {
                 context.read();
             } else {
-                end(context);
+                lingerAndClose(context);
             }
         });
     }
 
-    private static void describe(HttpResponse response, ApiResponse answer) {
-        response.headers()
+    private static void setHeaders(HttpResponse message, ApiResponse response) {
+        message.headers()
                 .set(HttpHeaderNames.DATE, DATE.format(ZonedDateTime.now(ZoneOffset.UTC)))
                 .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
-        if (!answer.type.isEmpty()) {
-            response.headers().set(HttpHeaderNames.CONTENT_TYPE, answer.type);
+        if (!response.type.isEmpty()) {
+            message.headers().set(HttpHeaderNames.CONTENT_TYPE, response.type);
         }
-        answer.headers.forEach((name, value) -> response.headers().set(name, value));
+        response.headers.forEach((name, value) -> message.headers().set(name, value));
     }
 
     /**
-     * Ends the connection after its peer had time to read the answer. If a socket is closed while its peer still writes, the
-     * peer gets a reset and may lose the answer (RFC 9112, section 9.6).
+     * Half-closes the connection and lingers. Closing while the peer is still writing causes a reset, which may discard
+     * the response (RFC 9112, section 9.6).
      */
-    private void end(ChannelHandlerContext context) {
-        inbox.close(context);
+    private void lingerAndClose(ChannelHandlerContext context) {
+        assembler.close(context);
         SslHandler tls = context.pipeline().get(SslHandler.class);
         if (tls != null) {
             var _ = tls.closeOutbound();
@@ -172,25 +172,25 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         var _ = context.close();
     }
 
-    /** Begins a watch. It counts as answered now, because its length says nothing about the speed of the API. */
-    private void watch(ChannelHandlerContext context, ApiResponse answer, Stream stream, Turn turn) {
+    /** Starts a stream. The span ends here, because the length of a stream is not API latency. */
+    private void watch(ChannelHandlerContext context, ApiResponse response, Stream stream, Exchange exchange) {
         try {
-            service.watchers().add(context.channel());
+            server.watchers().add(context.channel());
         } catch (ApiException e) {
-            write(context, ApiResponse.problem(e.problem()), turn);
+            write(context, ApiResponse.problem(e.problem()), exchange);
             return;
         }
-        turn.tracing.end(answer);
-        HttpResponse response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-        describe(response, answer);
-        if (turn.old) {
-            response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+        exchange.tracing.end(response);
+        HttpResponse message = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+        setHeaders(message, response);
+        if (exchange.http10) {
+            message.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         } else {
-            HttpUtil.setTransferEncodingChunked(response, true);
+            HttpUtil.setTransferEncodingChunked(message, true);
         }
-        var _ = context.write(response, context.voidPromise());
+        var _ = context.write(message, context.voidPromise());
         watch = stream.begin(context.channel());
-        inbox.close(context);
+        assembler.close(context);
     }
 
     // --- the connection --------------------------------------------------------------------------------------------
@@ -203,14 +203,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         context.fireChannelWritabilityChanged();
     }
 
-    /** Closes a silent connection. While its client waits for an answer, it only looks whether the client is still there. */
+    /** Closes an idle connection. While a response is pending, only checks that the client is still connected. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (!(event instanceof IdleStateEvent) || watch != null) {
             return;
         }
-        if (answering) {
-            inbox.readAhead(context);
+        if (responsePending) {
+            assembler.readAhead(context);
         } else {
             close(context);
         }

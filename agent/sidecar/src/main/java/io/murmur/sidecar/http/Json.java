@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes and reads the JSON of {@link Documents}. Every agent writes some, if only for probes of its health, and Jackson's data
- * binding would be an eighth of its memory. So documents are written by their record components alone.
+ * Reads and writes the API's JSON documents. Each feature declares them as records in a class named
+ * {@code ...Documents}, whose comments become the descriptions in {@code docs/openapi.yaml}.
+ *
+ * <p>Writing uses the record components directly. Every agent writes JSON, if only for health probes, and Jackson's
+ * data binding would use an eighth of its memory.
  */
 public final class Json {
-    /** Jackson would keep its buffers for each thread, and each request has a new thread. */
+    /** By default Jackson pools buffers per thread, and each request has a new thread. */
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .recyclerPool(JsonRecyclerPools.newBoundedPool(8))
             .build();
@@ -30,31 +33,31 @@ public final class Json {
             List<Method> fields = Arrays.stream(type.getRecordComponents())
                     .map(RecordComponent::getAccessor)
                     .toList();
-            fields.forEach(field -> field.setAccessible(true)); // commands have records of their own
+            fields.forEach(field -> field.setAccessible(true)); // some commands declare private records
             return fields;
         }
     };
 
     private Json() {}
 
-    /** Returns a document: a record of texts, numbers, booleans, records, lists of these, and texts by name. What is null is left out. */
+    /** Encodes a record of strings, numbers, booleans, records, lists and string maps. Null components are omitted. */
     public static byte[] bytes(Object document) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(512);
         try (JsonGenerator json = FACTORY.createGenerator(out)) {
             write(json, document);
         } catch (IOException | ReflectiveOperationException e) {
-            throw new IllegalStateException("documents can be written", e);
+            throw new IllegalStateException("cannot encode a document", e);
         }
         return out.toByteArray();
     }
 
-    /** Returns the same as a text. */
+    /** Encodes a document as {@link #bytes} does, but to a string. */
     public static String text(Object document) {
         StringWriter out = new StringWriter();
         try (JsonGenerator json = FACTORY.createGenerator(out)) {
             write(json, document);
         } catch (IOException | ReflectiveOperationException e) {
-            throw new IllegalStateException("documents can be written", e);
+            throw new IllegalStateException("cannot encode a document", e);
         }
         return out.toString();
     }
@@ -62,7 +65,7 @@ public final class Json {
     private static void write(JsonGenerator json, Object value) throws IOException, ReflectiveOperationException {
         switch (value) {
             case String text -> json.writeString(text);
-            case Boolean yes -> json.writeBoolean(yes);
+            case Boolean flag -> json.writeBoolean(flag);
             case Integer number -> json.writeNumber(number);
             case Long number -> json.writeNumber(number);
             case Double number -> json.writeNumber(number);
@@ -91,37 +94,37 @@ public final class Json {
                 }
                 json.writeEndObject();
             }
-            default -> throw new IllegalArgumentException("no part of a document: " + value.getClass());
+            default -> throw new IllegalArgumentException("unsupported type in a document: " + value.getClass());
         }
     }
 
     /**
-     * Reads a user's document in which no field may be unknown or repeated, since a misspelt one must not be ignored.
+     * Parses user input. Rejects unknown and duplicate fields, so that a misspelt one is not silently ignored.
      *
-     * @throws JsonException if the text is not one of that type
+     * @throws JsonException if the text is not a document of that type
      */
     public static <T> T readStrictly(String text, Class<T> type) {
         return JsonReader.STRICT_INPUT.read(text, type);
     }
 
-    /** Reads the same from the body of a request, or the content of a file. */
+    /** Parses a request body or a file as {@link #readStrictly(String, Class)} does. */
     public static <T> T readStrictly(byte[] content, Class<T> type) {
         return readStrictly(decode(content), type);
     }
 
     /**
-     * Reads a user's document from the body of a request or the content of a file, and ignores unknown fields.
+     * Parses a request body or a file, and ignores unknown fields.
      *
-     * @throws JsonException if the content is not one of that type
+     * @throws JsonException if the content is not a document of that type
      */
     public static <T> T read(byte[] content, Class<T> type) {
         return JsonReader.INPUT.read(decode(content), type);
     }
 
     /**
-     * Reads an agent's response, and ignores unknown fields.
+     * Parses an agent's response, and ignores unknown fields.
      *
-     * @throws JsonException if the text is not one of that type
+     * @throws JsonException if the text is not a document of that type
      */
     public static <T> T read(String text, Class<T> type) {
         return JsonReader.RESPONSES.read(text, type);

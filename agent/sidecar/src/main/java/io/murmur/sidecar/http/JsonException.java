@@ -1,6 +1,6 @@
 package io.murmur.sidecar.http;
 
-/** Reports a mistake in a JSON document. The message names its place, by a path or by line and column. */
+/** An error in a JSON document. The message locates it by a path, or by line and column. */
 public final class JsonException extends IllegalArgumentException {
     JsonException(String message) {
         super(message);

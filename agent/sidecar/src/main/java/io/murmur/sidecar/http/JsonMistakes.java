@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Rewrites Jackson's errors for the author of a document: they name the place, and no Java class or parser feature. */
+/**
+ * Rewrites Jackson's errors for the author of a document: with a location, and without Java classes or parser features.
+ */
 final class JsonMistakes {
     /** Jackson's name for a character, such as {@code ('}' (code 125))}. */
     private static final Pattern CHARACTER =
@@ -39,17 +41,19 @@ final class JsonMistakes {
         JsonProcessingException cause = error.getCause() instanceof JsonProcessingException inner ? inner : error;
         return switch (cause) {
             case UnrecognizedPropertyException unknown ->
-                place(path.subList(0, path.size() - 1)) + " has the unknown field \"" + unknown.getPropertyName()
-                        + "\"; known are " + fields(unknown.getReferringClass());
-            case MismatchedInputException mismatch -> place(path) + " must be " + expected(mismatch.getTargetType());
-            case InputCoercionException _ -> place(path) + " is out of range";
-            case StreamConstraintsException _ -> place(path) + " is too long or nested too deeply";
-            case JsonMappingException _ -> place(path) + " is not valid";
+                pathOf(path.subList(0, path.size() - 1)) + " has the unknown field \"" + unknown.getPropertyName()
+                        + "\"; allowed: " + fields(unknown.getReferringClass());
+            case MismatchedInputException mismatch -> pathOf(path) + " must be " + expected(mismatch.getTargetType());
+            case InputCoercionException _ -> pathOf(path) + " is out of range";
+            case StreamConstraintsException _ -> pathOf(path) + " is too long or nested too deeply";
+            case JsonMappingException _ -> pathOf(path) + " is not valid";
             default -> at(cause.getLocation(), syntax(cause.getOriginalMessage()));
         };
     }
 
-    /** Puts a position before a message. A document of one line may be a line of a file, so it gets no line number. */
+    /**
+     * Prefixes a message with its position. A one-line document may be one line of a file, so it gets no line number.
+     */
     String at(@Nullable JsonLocation location, String message) {
         if (location == null) {
             return message;
@@ -60,7 +64,7 @@ final class JsonMistakes {
 
     private static String syntax(String message) {
         if (message.startsWith("Unexpected end-of-input")) {
-            return "the document ends too early";
+            return "unexpected end of the document";
         }
         String named = CHARACTER
                 .matcher(message)
@@ -70,16 +74,16 @@ final class JsonMistakes {
         return Character.toLowerCase(plain.charAt(0)) + plain.substring(1);
     }
 
-    private static String place(List<JsonMappingException.Reference> path) {
-        StringBuilder place = new StringBuilder();
+    private static String pathOf(List<JsonMappingException.Reference> path) {
+        StringBuilder pathOf = new StringBuilder();
         for (JsonMappingException.Reference step : path) {
             if (step.getFieldName() == null) {
-                place.append('[').append(step.getIndex()).append(']');
+                pathOf.append('[').append(step.getIndex()).append(']');
             } else {
-                place.append(place.isEmpty() ? "" : ".").append(step.getFieldName());
+                pathOf.append(pathOf.isEmpty() ? "" : ".").append(step.getFieldName());
             }
         }
-        return place.isEmpty() ? "the document" : place.toString();
+        return pathOf.isEmpty() ? "the document" : pathOf.toString();
     }
 
     private static String fields(Class<?> record) {
@@ -96,7 +100,7 @@ final class JsonMistakes {
             return "an array";
         }
         return switch (type.getSimpleName()) {
-            case "String" -> "a text";
+            case "String" -> "a string";
             case "Character" -> "valid Unicode, without unpaired surrogates";
             case "int", "Integer", "long", "Long" -> "a whole number";
             case "double", "Double" -> "a number";

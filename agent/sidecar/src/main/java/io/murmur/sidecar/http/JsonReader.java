@@ -24,9 +24,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Binds JSON to records. It is apart from {@link Json}, so that an agent that only writes never loads the data binding. */
+/** Binds JSON to records. Separate from {@link Json}, so that an agent that only writes never loads data binding. */
 final class JsonReader {
-    /** Marks a reader of what users write, as opposed to an agent's responses. */
+    /** Marks a reader of user input, as opposed to an agent's responses. */
     private static final Object USER_INPUT = new Object();
 
     private static final ObjectMapper MAPPER = JsonMapper.builder()
@@ -43,11 +43,11 @@ final class JsonReader {
             true);
 
     private final ObjectReader reader;
-    private final boolean wholeText;
+    private final boolean rejectTrailing;
 
-    private JsonReader(ObjectReader reader, boolean wholeText) {
+    private JsonReader(ObjectReader reader, boolean rejectTrailing) {
         this.reader = reader;
-        this.wholeText = wholeText;
+        this.rejectTrailing = rejectTrailing;
     }
 
     private static SimpleModule scalars() {
@@ -61,9 +61,9 @@ final class JsonReader {
         return module;
     }
 
-    <T> T read(String marked, Class<T> type) {
-        String text = TextFile.withoutMark(marked);
-        JsonMistakes mistakes = new JsonMistakes(text);
+    <T> T read(String input, Class<T> type) {
+        String text = TextFile.withoutMark(input);
+        JsonMistakes errors = new JsonMistakes(text);
         try (JsonParser parser = reader.createParser(text)) {
             JsonToken first = parser.nextToken();
             if (first == null) {
@@ -73,18 +73,20 @@ final class JsonReader {
                 throw MismatchedInputException.from(parser, type, "null");
             }
             T document = reader.forType(type).readValue(parser);
-            if (wholeText && parser.nextToken() != null) {
-                throw new JsonException(mistakes.at(parser.currentTokenLocation(), "a second document begins here"));
+            if (rejectTrailing && parser.nextToken() != null) {
+                throw new JsonException(errors.at(parser.currentTokenLocation(), "unexpected content after the document"));
             }
             return document;
         } catch (JsonProcessingException e) {
-            throw new JsonException(mistakes.describe(e));
+            throw new JsonException(errors.describe(e));
         } catch (IOException e) {
             throw new IllegalStateException("a string can always be read", e);
         }
     }
 
-    /** Accepts 1250.0, which is how Python writes a whole float. Jackson would either refuse that or truncate 0.25. */
+    /**
+     * Accepts 1250.0, which is how Python writes an integral float. Jackson would either reject that or truncate 0.25.
+     */
     private static final class WholeNumbers extends DelegatingDeserializer {
         WholeNumbers(JsonDeserializer<?> standard) {
             super(standard);
@@ -112,7 +114,7 @@ final class JsonReader {
         }
     }
 
-    /** Refuses half of a surrogate pair. UTF-8 cannot hold it, so it would be stored as a question mark. */
+    /** Rejects unpaired surrogates. UTF-8 cannot encode them, so they would be stored as question marks. */
     private static final class UnicodeStrings extends StringDeserializer {
         @Override
         public String deserialize(JsonParser parser, DeserializationContext context) throws IOException {

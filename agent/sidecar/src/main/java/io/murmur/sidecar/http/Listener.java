@@ -28,48 +28,48 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Accepts the connections of one address, on a thread of its own. */
+/** Accepts connections on one address, with its own event loop. */
 final class Listener implements AutoCloseable {
-    /** More would take the file descriptors that the agent's store and its other sockets need. */
+    /** Leaves file descriptors for the store and the agent's other sockets. */
     private static final int CONNECTIONS_MAX = 1_024;
 
-    /** The most bytes of a request's first line, and of all its headers together. */
+    /** The maximum size of the request line, and of all headers together. */
     static final int LINE_BYTES_MAX = 8_192;
 
-    /** A connection ends after so much silence, unless it waits for an answer. */
-    private static final Duration IDLE = Duration.ofMinutes(2);
+    /** An idle connection is closed after this time, unless a response is pending. */
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     private final EventLoopGroup loop;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Channel channel;
 
     /**
-     * Starts to listen.
+     * Starts listening on a TCP address.
      *
-     * @param knob the setting with the address, for the message of a failure
-     * @throws IllegalArgumentException if the address cannot be used
-     * @throws UnknownHostException if the address is not known
+     * @param setting the configuration key of the address, for error messages
+     * @throws IllegalArgumentException if the address cannot be bound
+     * @throws UnknownHostException if the host cannot be resolved
      */
-    Listener(String knob, HostPort at, ServerContext service) throws UnknownHostException, InterruptedException {
-        this(knob, at, service, IDLE);
+    Listener(String setting, HostPort at, ServerContext server) throws UnknownHostException, InterruptedException {
+        this(setting, at, server, IDLE_TIMEOUT);
     }
 
-    Listener(String knob, HostPort at, ServerContext service, Duration idle)
+    Listener(String setting, HostPort at, ServerContext server, Duration idleTimeout)
             throws UnknownHostException, InterruptedException {
-        this(knob + ": cannot listen at " + at, NioServerSocketChannel.class, at.resolve(), service, idle);
+        this(setting + ": cannot listen at " + at, NioServerSocketChannel.class, at.resolve(), server, idleTimeout);
     }
 
-    /** Starts to listen at a Unix socket. */
-    Listener(String knob, UnixDomainSocketAddress at, ServerContext service) throws InterruptedException {
-        this(knob + ": cannot listen at " + at, NioServerDomainSocketChannel.class, at, service, IDLE);
+    /** Starts listening on a Unix socket. */
+    Listener(String setting, UnixDomainSocketAddress at, ServerContext server) throws InterruptedException {
+        this(setting + ": cannot listen at " + at, NioServerDomainSocketChannel.class, at, server, IDLE_TIMEOUT);
     }
 
     private Listener(
             String failure,
             Class<? extends ServerChannel> kind,
             SocketAddress address,
-            ServerContext service,
-            Duration idle)
+            ServerContext server,
+            Duration idleTimeout)
             throws InterruptedException {
         loop = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("murmur-api", true), NioIoHandler.newFactory());
@@ -84,7 +84,7 @@ final class Listener implements AutoCloseable {
                         if (connections.size() > CONNECTIONS_MAX) {
                             var _ = connection.close();
                         }
-                        connect(connection.pipeline(), service, idle);
+                        connect(connection.pipeline(), server, idleTimeout);
                     }
                 });
         ChannelFuture bound = bootstrap.bind(address).await();
@@ -95,20 +95,20 @@ final class Listener implements AutoCloseable {
         channel = bound.channel();
     }
 
-    private static void connect(ChannelPipeline connection, ServerContext service, Duration idle) {
-        Access access = service.access();
-        RequestAssembler inbox = new RequestAssembler(
-                service.bodyBytesMax(),
-                service.bodies(),
+    private static void connect(ChannelPipeline connection, ServerContext server, Duration idleTimeout) {
+        Access access = server.access();
+        RequestAssembler assembler = new RequestAssembler(
+                server.bodyBytesMax(),
+                server.bodies(),
                 head -> access.caller(head.headers()).role() == AccessRole.ANYBODY);
         if (access.certificate() != null) {
             connection.addLast(new OptionalSslHandler(access.certificate().context()));
         }
         connection
                 .addLast(new HttpServerCodec(LINE_BYTES_MAX, LINE_BYTES_MAX, LINE_BYTES_MAX))
-                .addLast(inbox)
-                .addLast(new IdleStateHandler(true, 0, 0, idle.toMillis(), TimeUnit.MILLISECONDS))
-                .addLast(new HttpConnection(service, inbox));
+                .addLast(assembler)
+                .addLast(new IdleStateHandler(true, 0, 0, idleTimeout.toMillis(), TimeUnit.MILLISECONDS))
+                .addLast(new HttpConnection(server, assembler));
     }
 
     /** Returns the address of the TCP socket. */
@@ -116,7 +116,6 @@ final class Listener implements AutoCloseable {
         return (InetSocketAddress) channel.localAddress();
     }
 
-    /** Accepts no more connections. */
     void refuse() {
         channel.close().syncUninterruptibly();
     }

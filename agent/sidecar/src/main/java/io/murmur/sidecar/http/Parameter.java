@@ -7,39 +7,39 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parameter of the query, or a header. The server reads requests by these, and the description of the API is made from them.
+ * A query parameter or request header. Both request parsing and the OpenAPI description are driven by it.
  *
  * @param header whether it is a header
- * @param words what it means
- * @param values the values that are allowed
- * @param standard the default; null if there is none
+ * @param description in Markdown, for the manual
+ * @param values the allowed values
+ * @param defaultValue null if there is none
  */
 public record Parameter(
         String name,
         boolean header,
-        String words,
+        String description,
         Values values,
-        @Nullable String standard) {
+        @Nullable String defaultValue) {
     public static final Parameter SCOPE = query(
             "scope",
-            "The scope of the keys. An entry is named by its scope and its key.",
+            "The scope of the keys. An entry is identified by its scope and its key.",
             new Choice("agent", "group", "swarm"),
             "swarm");
     public static final Parameter PREFIX = query(
             "prefix",
-            "Only keys that begin with this text. It may be repeated, for keys that begin with any of them.",
+            "Selects the keys that start with this prefix. Repeat it to match any of several prefixes.",
             Text.ANY,
             null);
     public static final Parameter WRITERS = query(
             "writers",
-            "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key.",
+            "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key.",
             Text.ANY,
             null);
-    public static final Parameter LIMIT = query("limit", "The most entries of one page.", new Range(1, 10_000), "100");
-    public static final Parameter AFTER = query("after", "The `next` of the page before.", Text.ANY, null);
+    public static final Parameter LIMIT = query("limit", "The maximum number of entries in a page.", new Range(1, 10_000), "100");
+    public static final Parameter AFTER = query("after", "The `next` value of the previous page.", Text.ANY, null);
     public static final Parameter UNDER = query(
             "under",
-            "The root that the proof leads to: that of this agent's `state`, or the one that all groups of the `swarm` share.",
+            "The root to prove against: this agent's `state` root, or the `swarm` root that all groups share.",
             new Choice("state", "swarm"),
             "state");
     public static final Parameter TTL = duration(
@@ -50,11 +50,11 @@ public record Parameter(
             null);
     public static final Parameter LIFETIME = query(
             "lifetime",
-            "With `owner` the entry is there only while the agent that writes it is a live member.",
+            "With `owner`, the entry exists only while the agent that wrote it is a live member.",
             new Choice("owner", "unlimited"),
             "unlimited");
     public static final Parameter COPIES = query(
-            "copies", "Agents that must hold the entry before the answer, this one included.", new Range(1, 128), "1");
+            "copies", "The number of agents, including this one, that must have the entry before the response is sent.", new Range(1, 128), "1");
     public static final Parameter WITHIN = duration(
             "within",
             "How long to wait for the copies, such as `500ms`. At most `1m`.",
@@ -68,40 +68,41 @@ public record Parameter(
             Duration.ofHours(1),
             "0s");
     public static final Parameter OF =
-            query("of", "What to follow.", new Choice("entries", "members", "all"), "entries");
+            query("of", "What to watch.", new Choice("entries", "members", "all"), "entries");
     public static final Parameter INTERNAL = query(
             "internal",
-            "Whether a watch without `prefix` and `writers` has the entries that agents write for themselves. A list hides them.",
+            "Whether a watch without `prefix` or `writers` includes the agents' internal entries. A list always hides them.",
             new Choice("hide", "show"),
             "hide");
     public static final Parameter SINCE =
-            query("since", "The `id` of the last event that was received.", Text.ANY, null);
+            query("since", "The `id` of the last event received. The watch resumes after it.", Text.ANY, null);
 
-    public static final Parameter LAST_EVENT_ID = header("Last-Event-ID", "The same as `since`, and wins over it.");
+    public static final Parameter LAST_EVENT_ID = header("Last-Event-ID", "The same as `since`, but takes precedence.");
     public static final Parameter IF_MATCH = header(
-            "If-Match", "The entry must have one of these versions, each in quotes. With `*` any entry will do.");
+            "If-Match", "The entry must have one of these versions, each in quotes. With `*`, the entry must exist.");
     public static final Parameter IF_NONE_MATCH =
-            header("If-None-Match", "The entry must have none of these versions. With `*` there must be no entry.");
+            header("If-None-Match", "The entry must have none of these versions. With `*`, the entry must not exist.");
 
-    /** The values that a parameter may have. */
+    /**
+     * The allowed values of a parameter. Except for {@link Text}, {@code toString} describes them for messages and the
+     * manual.
+     */
     sealed interface Values {}
 
-    /** One of some words. */
-    public record Choice(List<String> words) implements Values {
-        public Choice(String... words) {
-            this(List.of(words));
+    /** One of a fixed set of strings. */
+    public record Choice(List<String> options) implements Values {
+        public Choice(String... options) {
+            this(List.of(options));
         }
 
-        /** For people. */
         @Override
         public String toString() {
-            return String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.getLast();
+            return String.join(", ", options.subList(0, options.size() - 1)) + " or " + options.getLast();
         }
     }
 
-    /** A whole number between these two, or one of them. */
+    /** An integer from {@code min} to {@code max} inclusive. */
     public record Range(int min, int max) implements Values {
-        /** For people. */
         @Override
         public String toString() {
             return "a number from " + min + " to " + max;
@@ -116,38 +117,38 @@ public record Parameter(
         }
     }
 
-    /** Any text. The code that reads it may know more. */
+    /** Any string. The handler may validate it further. */
     public enum Text implements Values {
         ANY,
-        /** Any text, but the parameter must be sent. */
+        /** Any string, but the parameter is mandatory. */
         REQUIRED
     }
 
-    /** Makes a parameter that may be any text, and has no default. */
-    public static Parameter query(String name, String words) {
-        return query(name, words, Text.ANY, null);
+    /** Creates a string parameter without a default. */
+    public static Parameter query(String name, String description) {
+        return query(name, description, Text.ANY, null);
     }
 
-    /** Makes a parameter that is {@code true} or {@code false}, and false by default. */
-    public static Parameter flag(String name, String words) {
-        return query(name, words, new Choice("true", "false"), "false");
+    /** Creates a boolean parameter that defaults to false. */
+    public static Parameter flag(String name, String description) {
+        return query(name, description, new Choice("true", "false"), "false");
     }
 
     /**
      * Creates a query parameter for a duration from {@code min} to {@code max} inclusive. {@link ApiRequest#duration} reads it.
      *
-     * @param standard the default, such as {@code 5s}; null if there is none
+     * @param defaultValue the default, such as {@code 5s}; null if there is none
      */
-    public static Parameter duration(String name, String words, Duration min, Duration max, @Nullable String standard) {
-        return query(name, words, new DurationRange(min, max), standard);
+    public static Parameter duration(String name, String description, Duration min, Duration max, @Nullable String defaultValue) {
+        return query(name, description, new DurationRange(min, max), defaultValue);
     }
 
-    private static Parameter query(String name, String words, Values values, @Nullable String standard) {
-        return new Parameter(name, false, words, values, standard);
+    private static Parameter query(String name, String description, Values values, @Nullable String defaultValue) {
+        return new Parameter(name, false, description, values, defaultValue);
     }
 
-    private static Parameter header(String name, String words) {
-        return new Parameter(name, true, words, Text.ANY, null);
+    private static Parameter header(String name, String description) {
+        return new Parameter(name, true, description, Text.ANY, null);
     }
 
     /** Parses a value of this duration parameter. Throws a 400 problem if it is malformed or out of range. */
@@ -165,7 +166,7 @@ public record Parameter(
         throw refused();
     }
 
-    /** Makes the refusal of a value that is not allowed. */
+    /** Returns the 400 error for a value that is not allowed. */
     public ApiException refused() {
         return new ApiException(Problem.badRequest(name + " must be " + values));
     }

@@ -3,13 +3,14 @@ package io.murmur.sidecar.http;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason for a refusal (RFC 9457). Nothing was changed, unless the problem is about copies, a disk or an unknown outcome.
+ * An error response (RFC 9457). The request changed nothing, unless the kind is {@code copies}, {@code not-saved} or
+ * {@code outcome-unknown}.
  *
- * @param type names the kind of problem: {@code urn:murmur:problem:} and one of the kinds
- * @param title what is wrong, the same for all problems of a kind
- * @param status the same as that of the answer
- * @param detail what is wrong with this request, and what helps
- * @param copies how many agents are known to hold what was written; only if more were asked for
+ * @param type {@code urn:murmur:problem:} followed by the kind
+ * @param title a summary that is the same for all problems of a kind
+ * @param status the HTTP status of the response
+ * @param detail what went wrong with this request, and how to fix it
+ * @param copies the number of agents known to have the write; present only if that is fewer than requested
  */
 public record Problem(
         String type,
@@ -21,22 +22,22 @@ public record Problem(
         return new Problem(kind.type(), kind.title, kind.status, detail, null);
     }
 
-    /** Makes the problem of a write that too few agents are known to hold. */
+    /** Returns the problem of a write that too few agents have confirmed. */
     public static Problem copies(int known, int wanted) {
         String detail =
-                known + " of " + wanted + " agents are known to hold it; it stays written, and goes on to the others";
+                known + " of " + wanted + " agents confirmed the write; it stays in effect and keeps spreading";
         return new Problem(
                 ProblemKind.COPIES.type(), ProblemKind.COPIES.title, ProblemKind.COPIES.status, detail, known);
     }
 
-    /** Returns this problem as one of several changes. */
-    public Problem of(int change) {
-        return after("changes[" + change + "]");
+    /** Attributes this problem to one change of a batch. */
+    public Problem forChange(int index) {
+        return after("changes[" + index + "]");
     }
 
-    /** Returns this problem with something to know first. */
-    public Problem after(String words) {
-        return new Problem(type, title, status, words + ": " + detail, copies);
+    /** Prepends context to the detail. */
+    public Problem after(String context) {
+        return new Problem(type, title, status, context + ": " + detail, copies);
     }
 
     public static Problem badRequest(String detail) {

@@ -23,49 +23,48 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assembles each request from its parts, and hands over one for each {@code read()}. So the answers keep the order of the
- * requests, and even 100 Continue waits for its turn (RFC 9112, section 9.3.2). A client that sends on without reading costs
- * one buffer.
+ * Assembles requests from their parts and delivers one per {@code read()}. Responses, including 100 Continue, therefore
+ * keep the order of the requests (RFC 9112, section 9.3.2). A client that pipelines without reading costs one buffer.
  *
- * <p>An incomplete request is handed over too, with the reason in its decoder result.
+ * <p>A request that cannot be completed is delivered too, with the cause in its decoder result.
  */
 final class RequestAssembler extends ChannelDuplexHandler {
     private final int bodyBytesMax;
     private final BodyBudget bodies;
-    private final Predicate<HttpRequest> isStrange;
+    private final Predicate<HttpRequest> isAnonymous;
     private final Deque<Object> parts = new ArrayDeque<>();
-    private @Nullable FullHttpRequest begun;
-    /** The bytes that are reserved for the current request. */
+    private @Nullable FullHttpRequest current;
+    /** The bytes reserved for the current request. */
     private long bodyBytes;
 
-    private boolean wanted;
-    private boolean handing;
+    private boolean readPending;
+    private boolean delivering;
     private boolean closed;
 
-    /** @param isStrange whether the sender of a request may send no body; that of a stranger would take the room of others */
-    RequestAssembler(int bodyBytesMax, BodyBudget bodies, Predicate<HttpRequest> isStrange) {
+    /** @param isAnonymous selects the requests whose body is rejected unread, so that it cannot exhaust the budget */
+    RequestAssembler(int bodyBytesMax, BodyBudget bodies, Predicate<HttpRequest> isAnonymous) {
         this.bodyBytesMax = bodyBytesMax;
         this.bodies = bodies;
-        this.isStrange = isStrange;
+        this.isAnonymous = isAnonymous;
     }
 
-    /** The sender of a body has no valid token. */
+    /** A request has a body but no valid token. */
     static final class StrangerException extends Exception {
         StrangerException() {
-            super("a stranger", null, false, false);
+            super("unauthenticated", null, false, false);
         }
     }
 
-    /** Discards all further input. It is still read, so that the end of the connection is noticed. */
+    /** Discards all further input. Reading continues, to detect a disconnect. */
     void close(ChannelHandlerContext context) {
         closed = true;
-        forget();
+        discard();
         context.channel().config().setAutoRead(true);
     }
 
     /**
-     * Reads once before the next request is wanted, so that the end of the connection is noticed. What comes instead is kept. As
-     * long as there is some, nothing more is read.
+     * Reads once ahead of the next request, to detect a disconnect. Any input is buffered, and stops further
+     * read-ahead.
      */
     void readAhead(ChannelHandlerContext context) {
         if (!closed && parts.isEmpty()) {
@@ -79,9 +78,9 @@ final class RequestAssembler extends ChannelDuplexHandler {
             context.read();
             return;
         }
-        giveBack();
-        wanted = true;
-        hand(context);
+        releaseBudget();
+        readPending = true;
+        drain(context);
     }
 
     @Override
@@ -96,47 +95,47 @@ final class RequestAssembler extends ChannelDuplexHandler {
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         if (!closed) {
-            hand(context);
+            drain(context);
         }
         context.fireChannelReadComplete();
     }
 
-    /** Leaves the next request to the loop if it is asked for while this one is handed over. */
-    private void hand(ChannelHandlerContext context) {
-        if (handing) {
+    /** Not reentrant: a read requested during delivery is served by the loop that is already running. */
+    private void drain(ChannelHandlerContext context) {
+        if (delivering) {
             return;
         }
-        handing = true;
+        delivering = true;
         try {
-            while (wanted && !parts.isEmpty()) {
+            while (readPending && !parts.isEmpty()) {
                 Object part = parts.remove();
                 try {
-                    take(context, part);
+                    onPart(context, part);
                 } finally {
                     ReferenceCountUtil.release(part);
                 }
             }
         } finally {
-            handing = false;
+            delivering = false;
         }
-        if (wanted) {
+        if (readPending) {
             context.read();
         }
     }
 
-    private void take(ChannelHandlerContext context, Object part) {
+    private void onPart(ChannelHandlerContext context, Object part) {
         if (part instanceof HttpRequest head) {
-            begin(context, head);
+            onHead(context, head);
         }
-        FullHttpRequest request = begun;
+        FullHttpRequest request = current;
         if (request != null && part instanceof HttpContent content) {
             CompositeByteBuf body = (CompositeByteBuf) request.content();
             if (content.decoderResult().isFailure()) {
-                refuse(context, request, content.decoderResult().cause());
+                reject(context, request, content.decoderResult().cause());
             } else if (content.content().readableBytes() > bodyBytesMax - body.readableBytes()) {
-                refuse(context, request, new TooLongHttpContentException());
-            } else if (!makeRoom(body.readableBytes() + content.content().readableBytes())) {
-                refuse(context, request, new BodyBudget.CrowdedException());
+                reject(context, request, new TooLongHttpContentException());
+            } else if (!reserve(body.readableBytes() + content.content().readableBytes())) {
+                reject(context, request, new BodyBudget.CrowdedException());
             } else {
                 body.addComponent(true, content.content().retain());
                 if (content instanceof LastHttpContent) {
@@ -146,7 +145,7 @@ final class RequestAssembler extends ChannelDuplexHandler {
         }
     }
 
-    private void begin(ChannelHandlerContext context, HttpRequest head) {
+    private void onHead(ChannelHandlerContext context, HttpRequest head) {
         FullHttpRequest request = new DefaultFullHttpRequest(
                 head.protocolVersion(),
                 head.method(),
@@ -154,15 +153,15 @@ final class RequestAssembler extends ChannelDuplexHandler {
                 context.alloc().compositeBuffer(),
                 head.headers(),
                 EmptyHttpHeaders.INSTANCE);
-        begun = request;
+        current = request;
         if (head.decoderResult().isFailure()) {
-            refuse(context, request, head.decoderResult().cause());
-        } else if (hasBody(head) && isStrange.test(head)) {
-            refuse(context, request, new StrangerException());
+            reject(context, request, head.decoderResult().cause());
+        } else if (hasBody(head) && isAnonymous.test(head)) {
+            reject(context, request, new StrangerException());
         } else if (HttpUtil.getContentLength(head, 0L) > bodyBytesMax) {
-            refuse(context, request, new TooLongHttpContentException());
-        } else if (!makeRoom(HttpUtil.getContentLength(head, 0L))) {
-            refuse(context, request, new BodyBudget.CrowdedException());
+            reject(context, request, new TooLongHttpContentException());
+        } else if (!reserve(HttpUtil.getContentLength(head, 0L))) {
+            reject(context, request, new BodyBudget.CrowdedException());
         } else if (HttpUtil.is100ContinueExpected(head)) {
             var _ = context.writeAndFlush(new DefaultFullHttpResponse(
                     HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));
@@ -173,42 +172,42 @@ final class RequestAssembler extends ChannelDuplexHandler {
         return HttpUtil.isTransferEncodingChunked(head) || HttpUtil.getContentLength(head, 0L) > 0;
     }
 
-    private void refuse(ChannelHandlerContext context, FullHttpRequest request, Throwable cause) {
+    private void reject(ChannelHandlerContext context, FullHttpRequest request, Throwable cause) {
         request.setDecoderResult(DecoderResult.failure(cause));
         deliver(context, request);
     }
 
     private void deliver(ChannelHandlerContext context, FullHttpRequest request) {
-        begun = null;
-        wanted = false;
+        current = null;
+        readPending = false;
         context.fireChannelRead(request);
     }
 
-    /** Reserves memory for the whole body if its length is known. Otherwise many requests could begin, and none could end. */
-    private boolean makeRoom(long bytes) {
+    /** Reserves the entire body if its length is known. Otherwise many requests could start and none could finish. */
+    private boolean reserve(long bytes) {
         long more = Math.max(0, bytes - bodyBytes);
-        boolean made = more == 0 || bodies.take(more);
-        bodyBytes += made ? more : 0;
-        return made;
+        boolean reserved = more == 0 || bodies.tryReserve(more);
+        bodyBytes += reserved ? more : 0;
+        return reserved;
     }
 
-    private void giveBack() {
-        bodies.give(bodyBytes);
+    private void releaseBudget() {
+        bodies.release(bodyBytes);
         bodyBytes = 0;
     }
 
-    private void forget() {
-        giveBack();
-        wanted = false;
+    private void discard() {
+        releaseBudget();
+        readPending = false;
         parts.forEach(ReferenceCountUtil::release);
         parts.clear();
-        ReferenceCountUtil.release(begun);
-        begun = null;
+        ReferenceCountUtil.release(current);
+        current = null;
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
         closed = true;
-        forget();
+        discard();
     }
 }

@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Refuses requests that are not valid HTTP, and requests that a web page sends without its user's knowledge.
+ * Rejects invalid HTTP, and requests that a web page makes without its user's knowledge.
  *
- * <p>A page can reach the API in two ways. It can send a request to another site than its own; browsers mark these. Or it lets
- * its own name resolve to the agent's address, so that the browser takes the API for the page's own site (DNS rebinding).
- * Against this, only configured names are accepted; an address cannot be redirected. If the API is exposed and no names are
- * configured, programs may use any name and browsers may not. Browsers are recognised by the language of their user, which most
- * programs do not send.
+ * <p>A page can reach the API in two ways. It can send a cross-site request, which browsers mark as such. Or it can
+ * resolve its own host name to the agent's address, so that the browser treats the API as the same site (DNS
+ * rebinding). The guard therefore accepts only configured names and IP addresses, which cannot be rebound. If the API
+ * is exposed and no names are configured, programs may use any name but browsers may not. A browser is recognised by
+ * its {@code User-Agent} or by {@code Accept-Language}, which most programs do not send.
  */
 final class RequestGuard {
     private static final Pattern HOST = Pattern.compile("(\\[[^\\]]*]|[^:]*)(:\\d*)?");
@@ -33,10 +33,10 @@ final class RequestGuard {
     private final Supplier<List<String>> names;
 
     /**
-     * Checks requests against these limits.
+     * Creates a guard.
      *
      * @param exposed whether other machines may use the API
-     * @param names the names that requests may use for this API now, besides addresses and localhost
+     * @param names supplies the allowed host names, in addition to IP addresses and localhost
      */
     RequestGuard(int bodyBytesMax, boolean exposed, Supplier<List<String>> names) {
         this.bodyBytesMax = bodyBytesMax;
@@ -44,50 +44,50 @@ final class RequestGuard {
         this.names = names;
     }
 
-    /** Throws if the request must not be answered. */
+    /** Throws if the request must be rejected. */
     void check(FullHttpRequest request, Target target) throws ApiException {
         if (request.decoderResult().isFailure()) {
-            throw new ApiException(unread(request));
+            throw new ApiException(decodingProblem(request));
         }
         HttpVersion version = request.protocolVersion();
         if (version.majorVersion() != 1) {
-            throw new ApiException(Problem.of(ProblemKind.VERSION, "not " + version));
+            throw new ApiException(Problem.of(ProblemKind.VERSION, "the request uses " + version));
         }
         HttpHeaders headers = request.headers();
         checkHost(headers, version, target);
         checkOrigin(request, target);
-        boolean whole = target.path().equals("*") && request.method().name().equals("OPTIONS");
-        if (!whole && !target.path().startsWith("/")) {
-            throw new ApiException(Problem.badRequest("the address makes no sense"));
+        boolean asteriskForm = target.path().equals("*") && request.method().name().equals("OPTIONS");
+        if (!asteriskForm && !target.path().startsWith("/")) {
+            throw new ApiException(Problem.badRequest("malformed request target"));
         }
         checkBody(headers);
     }
 
-    private Problem unread(FullHttpRequest request) {
+    private Problem decodingProblem(FullHttpRequest request) {
         return switch (request.decoderResult().cause()) {
             case TooLongHttpLineException _ ->
-                Problem.of(ProblemKind.ADDRESS_SIZE, "up to " + Listener.LINE_BYTES_MAX + " bytes");
+                Problem.of(ProblemKind.ADDRESS_SIZE, "the limit is " + Listener.LINE_BYTES_MAX + " bytes");
             case TooLongHttpHeaderException _ ->
-                Problem.of(ProblemKind.HEADER_SIZE, "up to " + Listener.LINE_BYTES_MAX + " bytes");
-            case TooLongHttpContentException _ -> Problem.of(ProblemKind.BODY_SIZE, "up to " + bodyBytesMax + " bytes");
+                Problem.of(ProblemKind.HEADER_SIZE, "the limit is " + Listener.LINE_BYTES_MAX + " bytes");
+            case TooLongHttpContentException _ -> Problem.of(ProblemKind.BODY_SIZE, "the limit is " + bodyBytesMax + " bytes");
             case RequestAssembler.StrangerException _ ->
                 TokenAuthenticator.refusal(request.headers().get(HttpHeaderNames.AUTHORIZATION));
-            case BodyBudget.CrowdedException _ -> Problem.of(ProblemKind.BODIES, "try again a little later");
-            default -> Problem.badRequest("this is not HTTP");
+            case BodyBudget.CrowdedException _ -> Problem.of(ProblemKind.BODIES, "retry later");
+            default -> Problem.badRequest("malformed HTTP");
         };
     }
 
     private void checkHost(HttpHeaders headers, HttpVersion version, Target target) throws ApiException {
         List<String> hosts = headers.getAll(HttpHeaderNames.HOST);
         if (hosts.size() > 1 || (hosts.isEmpty() && version.minorVersion() > 0)) {
-            throw new ApiException(Problem.badRequest("a request has one Host header"));
+            throw new ApiException(Problem.badRequest("exactly one Host header is required"));
         }
         String host = target.host() != null ? target.host() : hosts.isEmpty() ? "localhost" : hosts.getFirst();
         Matcher parts = HOST.matcher(host);
-        if (!parts.matches() || !(known(plain(parts.group(1))) || (anyName() && !fromBrowser(headers)))) {
+        if (!parts.matches() || !(known(normalise(parts.group(1))) || (anyName() && !fromBrowser(headers)))) {
             throw new ApiException(Problem.of(
                     ProblemKind.HOST,
-                    "ask by an address or as localhost, or add \"" + host + "\" without its port to api.hosts"));
+                    "use an IP address or localhost, or add \"" + host + "\" without its port to api.hosts"));
         }
     }
 
@@ -98,7 +98,7 @@ final class RequestGuard {
     private boolean known(String name) {
         boolean bracketed = name.startsWith("[");
         return name.equals("localhost")
-                || names.get().stream().anyMatch(own -> plain(own).equals(name))
+                || names.get().stream().anyMatch(own -> normalise(own).equals(name))
                 || (bracketed ? NetUtil.isValidIpV6Address(name) : NetUtil.isValidIpV4Address(name));
     }
 
@@ -107,34 +107,34 @@ final class RequestGuard {
                 || headers.get(HttpHeaderNames.USER_AGENT, "").startsWith("Mozilla/");
     }
 
-    /** Normalises a name. Upper and lower case are equal, and a full name may end with a dot. */
-    private static String plain(String name) {
+    /** Normalises a host name, which is case-insensitive and may have a trailing dot. */
+    private static String normalise(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
     }
 
     /**
-     * Refuses pages of other sites. The agent's own page may read, and write if it sends a token. A link may lead from anywhere to
-     * that page, because the site with the link learns nothing of it.
+     * Rejects cross-site requests. The agent's own page may read, and may write if it sends a token. Any site may link
+     * to that page, because the linking site cannot read it.
      */
     private static void checkOrigin(FullHttpRequest request, Target target) throws ApiException {
         HttpHeaders headers = request.headers();
         boolean reads =
                 request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
         String site = headers.get(SITE, "none");
-        boolean follows =
+        boolean navigation =
                 reads && headers.get("Sec-Fetch-Mode", "").equals("navigate") && SwarmPage.isAt(target.path());
-        boolean own = site.equals("none") || site.equals("same-origin") || follows;
+        boolean own = site.equals("none") || site.equals("same-origin") || navigation;
         String origin = headers.get(HttpHeaderNames.ORIGIN);
         if (!own || (origin != null && !isSelf(origin, headers))) {
-            throw new ApiException(Problem.of(ProblemKind.ORIGIN, "not for pages of other sites"));
+            throw new ApiException(Problem.of(ProblemKind.ORIGIN, "pages of other sites may not use this API"));
         }
         if (origin != null && !reads && !headers.contains(HttpHeaderNames.AUTHORIZATION)) {
-            throw new ApiException(Problem.of(ProblemKind.ORIGIN, "a page changes nothing without a token"));
+            throw new ApiException(Problem.of(ProblemKind.ORIGIN, "a page needs a token to write"));
         }
     }
 
-    /** Returns whether a page was served at the address that it asks, whose name is checked already. */
+    /** Returns whether the origin matches the {@code Host} header, which is already validated. */
     private static boolean isSelf(String origin, HttpHeaders headers) {
         String host = headers.get(HttpHeaderNames.HOST, "");
         return origin.equalsIgnoreCase("http://" + host) || origin.equalsIgnoreCase("https://" + host);
@@ -143,10 +143,10 @@ final class RequestGuard {
     private static void checkBody(HttpHeaders headers) throws ApiException {
         String coding = headers.get(HttpHeaderNames.CONTENT_ENCODING, "identity");
         if (!coding.equalsIgnoreCase("identity")) {
-            throw new ApiException(Problem.of(ProblemKind.CODING, "not with the coding " + coding));
+            throw new ApiException(Problem.of(ProblemKind.CODING, "send the body without " + coding));
         }
         if (headers.contains(HttpHeaderNames.CONTENT_RANGE)) {
-            throw new ApiException(Problem.badRequest("a value is written whole, without Content-Range"));
+            throw new ApiException(Problem.badRequest("Content-Range is not supported"));
         }
     }
 }

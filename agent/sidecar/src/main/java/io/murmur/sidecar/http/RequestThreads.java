@@ -7,8 +7,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that answer requests. Each request gets a virtual thread, but health requests have threads of their own. Long
- * answers may occupy the few real threads below all virtual ones, and a supervisor takes an agent for dead that answers late.
+ * Runs each request on a virtual thread, except health checks, which have their own platform threads. Slow handlers can
+ * occupy all carrier threads, and a supervisor treats a late health response as a dead agent.
  */
 final class RequestThreads implements AutoCloseable {
     private static final int HEALTH_THREADS = 4;
@@ -33,7 +33,7 @@ final class RequestThreads implements AutoCloseable {
         (request.path().startsWith(Route.HEALTH) ? health : others).execute(task);
     }
 
-    /** Waits a moment for current requests. They are not interrupted, because one may be reading the agent's store. */
+    /** Waits briefly for running requests. They are not interrupted, because one may be reading the store. */
     @Override
     public void close() {
         others.shutdown();

@@ -9,18 +9,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation of the API, with everything that the description of the API says about it.
+ * One API operation: its handler, and everything that the OpenAPI description needs. The builder methods return a
+ * modified copy.
  *
- * @param method the HTTP method; a GET also answers HEAD
- * @param path as it is documented; a name in braces stands for any text, slashes included
- * @param role the least role of its callers
- * @param does what it does
- * @param parameters the parameters that are allowed; a request with any other is refused, because a misspelt one must not be
- *     ignored
- * @param reads the document in the request's JSON body, or {@code byte[]} for a raw body; null if the body is not read
- * @param told the answers
+ * @param method the HTTP method; GET also serves HEAD
+ * @param path the path template; a name in braces matches any text, including slashes
+ * @param role the minimum role of a caller
+ * @param does a one-sentence summary
+ * @param parameters the allowed parameters; a request with any other is rejected
+ * @param reads the type of the JSON request body, or {@code byte[]} for a raw body; null if the body is ignored
+ * @param told the successful responses
  * @param events the events of a watch
- * @param problems the reasons to refuse, besides those that every route has
+ * @param problems the possible errors, in addition to those common to all routes
  */
 public record Route(
         String method,
@@ -34,29 +34,29 @@ public record Route(
         Set<ProblemKind> problems,
         Handler handler) {
 
-    /** Requests below this path run on threads of their own. */
+    /** Requests under this path run on dedicated threads. */
     public static final String HEALTH = "/v1/health";
-    /** Answers a request. Runs on a virtual thread, so it may take a while. */
+    /** Handles a request. Runs on a virtual thread and may block. */
     @FunctionalInterface
     public interface Handler {
         ApiResponse answer(ApiRequest request) throws ApiException;
     }
 
     /**
-     * A successful answer.
+     * A successful response.
      *
-     * @param type of its body; empty where it has none
-     * @param document that the body is, in JSON; null where it is something else
-     * @param list whether the body is a list of such documents
+     * @param type the media type; empty if there is no body
+     * @param document the type of the JSON body; null if the body is not JSON
+     * @param list whether the body is an array of such documents
      */
     record Told(int status, String type, @Nullable Class<?> document, boolean list) {}
 
     /**
      * A server-sent event.
      *
-     * @param document its data; null where there is nothing to say
+     * @param document the type of its data; null for an empty object
      */
-    public record Event(String name, String words, @Nullable Class<?> document) {}
+    public record Event(String name, String description, @Nullable Class<?> document) {}
 
     public static Route get(String path, Handler handler) {
         return of("GET", path, AccessRole.READ, handler);
@@ -78,64 +78,64 @@ public record Route(
         return new Route(method, path, role, "", List.of(), null, List.of(), List.of(), Set.of(), handler);
     }
 
-    /** Returns this route for callers with another role. */
+    /** Sets the minimum role, which defaults to read for GET and to write otherwise. */
     public Route needs(AccessRole other) {
         return new Route(method, path, other, does, parameters, reads, told, events, problems, handler);
     }
 
-    /** Returns this route with a sentence about what it does. */
-    public Route does(String words) {
-        return new Route(method, path, role, words, parameters, reads, told, events, problems, handler);
+    /** Sets the summary. */
+    public Route does(String text) {
+        return new Route(method, path, role, text, parameters, reads, told, events, problems, handler);
     }
 
-    /** Returns this route with parameters. */
+    /** Sets the allowed parameters. */
     public Route takes(Parameter... these) {
         return new Route(method, path, role, does, List.of(these), reads, told, events, problems, handler);
     }
 
-    /** This route with the document that its body is. */
+    /** Declares a JSON request body. */
     public Route reads(Class<?> document) {
         return new Route(method, path, role, does, parameters, document, told, events, problems, handler);
     }
 
-    /** Returns this route with a body that it takes as it is. */
+    /** Declares a raw request body. */
     public Route readsBytes() {
         return reads(byte[].class);
     }
 
-    /** Returns this route with the document of its answer. */
+    /** Adds a 200 response with a JSON document. */
     public Route tells(Class<?> document) {
         return tells(200, "application/json", document);
     }
 
-    /** Returns this route with another answer. */
+    /** Adds a response with any status and media type. */
     public Route tells(int status, String type, @Nullable Class<?> document) {
         return tells(new Told(status, type, document, false));
     }
 
-    /** Returns this route with a list of documents as its answer. */
+    /** Adds a 200 response with an array of JSON documents. */
     public Route tellsListOf(Class<?> document) {
         return tells(new Told(200, "application/json", document, true));
     }
 
-    private Route tells(Told answer) {
+    private Route tells(Told added) {
         List<Told> all = new ArrayList<>(told);
-        all.add(answer);
+        all.add(added);
         return new Route(method, path, role, does, parameters, reads, List.copyOf(all), events, problems, handler);
     }
 
-    /** Returns this route with events in place of a document. */
+    /** Adds a 200 response that streams these events. */
     public Route tells(Event... these) {
         return new Route(method, path, role, does, parameters, reads, told, List.of(these), problems, handler)
                 .tells(200, "text/event-stream", null);
     }
 
-    /** Returns this route with the problems that any write of an entry may have. */
+    /** Adds the problems that any write of an entry can cause. */
     public Route writesEntries() {
         return refuses(ProblemKind.WRITING);
     }
 
-    /** Returns this route with more reasons to refuse. */
+    /** Adds possible problems. */
     public Route refuses(ProblemKind... these) {
         Set<ProblemKind> all = EnumSet.copyOf(List.of(these));
         all.addAll(problems);
@@ -143,28 +143,28 @@ public record Route(
                 method, path, role, does, parameters, reads, told, events, Collections.unmodifiableSet(all), handler);
     }
 
-    /** Returns whether the description of the API names this refusal. */
+    /** Returns whether this route declares the problem. */
     boolean mayRefuse(Problem problem) {
         return ProblemKind.EVERYWHERE.stream().anyMatch(kind -> kind.type().equals(problem.type()))
                 || problems.stream().anyMatch(kind -> kind.type().equals(problem.type()));
     }
 
-    /** Returns the path up to the name in braces, or the whole path. */
+    /** Returns the path before the parameter, or the entire path if it has none. */
     String prefix() {
         int name = path.indexOf('{');
         return name < 0 ? path : path.substring(0, name);
     }
 
-    /** The path after the name in braces; empty where there is nothing. */
+    /** Returns the path after the parameter. */
     String suffix() {
         return path.substring(path.indexOf('}') + 1);
     }
 
-    boolean leadsTo(String asked) {
+    boolean leadsTo(String requested) {
         return path.indexOf('{') < 0
-                ? asked.equals(path)
-                : asked.regionMatches(0, path, 0, path.indexOf('{'))
-                        && asked.endsWith(suffix())
-                        && asked.length() >= prefix().length() + suffix().length();
+                ? requested.equals(path)
+                : requested.regionMatches(0, path, 0, path.indexOf('{'))
+                        && requested.endsWith(suffix())
+                        && requested.length() >= prefix().length() + suffix().length();
     }
 }

@@ -5,38 +5,34 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the route of a request. The allowed methods, the route's name in telemetry and the description of the API come from
- * this table too.
- */
+/** Dispatches requests to routes. Also provides the allowed methods of a path and its route name for telemetry. */
 final class RouteTable {
     private final List<Route> routes;
     private final boolean page;
 
-    /** @param routes of which no two have one method and one path */
+    /** @param routes unique by method and path */
     RouteTable(List<Route> routes) {
         this(routes, false);
     }
 
-    /** @param page whether browsers are shown the page of the swarm beside these routes */
+    /** @param page whether to serve the swarm's web page as well */
     RouteTable(List<Route> routes, boolean page) {
         this.routes = List.copyOf(routes);
         this.page = page;
     }
 
-    /** Returns all routes, to describe the API. */
     List<Route> routes() {
         return routes;
     }
 
-    /** Returns the documented path with its names in braces. Null if the API has no such path. */
+    /** Returns the template that matches a path, or null. */
     @Nullable
     String template(String path) {
-        List<Route> found = to(path);
+        List<Route> found = matching(path);
         return found.isEmpty() ? null : found.getFirst().path();
     }
 
-    ApiResponse answer(ApiRequest request) {
+    ApiResponse dispatch(ApiRequest request) {
         try {
             return route(request);
         } catch (ApiException e) {
@@ -46,17 +42,17 @@ final class RouteTable {
 
     private ApiResponse route(ApiRequest request) throws ApiException {
         String path = request.path();
-        List<Route> found = path.equals("*") ? routes : to(path);
+        List<Route> found = path.equals("*") ? routes : matching(path);
         String method = request.method().equals("HEAD") ? "GET" : request.method();
         for (Route route : found) {
             if (route.method().equals(method)) {
                 request.check(route.role());
-                return answer(route, request);
+                return handle(route, request);
             }
         }
-        ApiResponse shown = page && found.isEmpty() ? SwarmPage.answer(request) : null;
-        if (shown != null) {
-            return shown;
+        ApiResponse file = page && found.isEmpty() ? SwarmPage.answer(request) : null;
+        if (file != null) {
+            return file;
         }
         request.check(AccessRole.READ);
         if (found.isEmpty()) {
@@ -66,22 +62,22 @@ final class RouteTable {
             return ApiResponse.nothing().with("Allow", methods(found));
         }
         String allowed = methods(found);
-        Problem problem = Problem.of(ProblemKind.METHOD, "it answers " + allowed);
+        Problem problem = Problem.of(ProblemKind.METHOD, "use one of " + allowed);
         return ApiResponse.problem(problem).with("Allow", allowed);
     }
 
-    private static ApiResponse answer(Route route, ApiRequest request) throws ApiException {
+    private static ApiResponse handle(Route route, ApiRequest request) throws ApiException {
         request.allow(route.parameters());
         try {
             return route.handler().answer(request.by(route));
         } catch (ApiException e) {
-            assert route.mayRefuse(e.problem()) : route.method() + " " + route.path() + " does not say " + e.problem();
+            assert route.mayRefuse(e.problem()) : route.method() + " " + route.path() + " does not declare " + e.problem();
             throw e;
         }
     }
 
-    /** The routes of a path. Where it fits two paths of the API, that is the longer one. */
-    private List<Route> to(String path) {
+    /** Returns the routes for a path. If several templates match, the longest wins. */
+    private List<Route> matching(String path) {
         List<Route> found = routes.stream().filter(route -> route.leadsTo(path)).toList();
         int longest =
                 found.stream().mapToInt(route -> route.path().length()).max().orElse(0);

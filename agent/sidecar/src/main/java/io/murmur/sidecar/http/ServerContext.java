@@ -4,17 +4,17 @@ import io.murmur.telemetry.RequestSignals;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all connections of one address share.
+ * The state that all connections of one listener share.
  *
- * @param bodies the memory for the bodies of requests
- * @param signals watches the requests; null where the agent tells nobody
+ * @param bodies the memory budget for request bodies
+ * @param signals the request telemetry; null if telemetry is off
  */
 record ServerContext(
         RouteTable routes,
-        RequestGuard gate,
+        RequestGuard guard,
         Access access,
         int bodyBytesMax,
         BodyBudget bodies,
         Watchers watchers,
-        RequestThreads answering,
+        RequestThreads threads,
         @Nullable RequestSignals signals) {}

@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP servers that the configuration asks for. */
+/** The agent's HTTP servers: the API on TCP and on a Unix socket, and the health endpoint. */
 public final class Servers implements AutoCloseable {
-    private final Config.Api wanted;
+    private final Config.Api config;
     private final Access access;
     private final Watchers watchers;
     private final @Nullable RequestSignals signals;
@@ -21,64 +21,64 @@ public final class Servers implements AutoCloseable {
     private @Nullable SocketServer socket;
     private @Nullable ApiServer health;
 
-    private Servers(Config.Api wanted, Access access, @Nullable RequestSignals signals) {
-        this.wanted = wanted;
+    private Servers(Config.Api config, Access access, @Nullable RequestSignals signals) {
+        this.config = config;
         this.access = access;
-        this.watchers = new Watchers(wanted.watchersMax());
+        this.watchers = new Watchers(config.watchersMax());
         this.signals = signals;
     }
 
     /**
-     * Starts the servers.
+     * Starts the configured servers.
      *
-     * @param routes the whole API
-     * @param healthRoutes what {@code api.health} serves
-     * @param signals watches the requests; null where the agent tells nobody
-     * @throws IllegalArgumentException if the API would be exposed without being meant to, an address is taken, or a file that
-     *     says who may use it has a fault
-     * @throws UnknownHostException if an address to bind is not known
+     * @param routes the complete API
+     * @param healthRoutes the routes served on {@code api.health}
+     * @param signals the request telemetry; null if telemetry is off
+     * @throws IllegalArgumentException if the API would be exposed unintentionally, an address is in use, or a token,
+     *     certificate or audit file is invalid
+     * @throws UnknownHostException if a bind address cannot be resolved
      */
     public static Servers start(
             Node node, List<Route> routes, List<Route> healthRoutes, @Nullable RequestSignals signals)
             throws UnknownHostException, InterruptedException {
-        Config.Api wanted = node.config().api();
-        Servers servers = new Servers(wanted, Access.of(wanted, node.troubles()), signals);
-        boolean begun = false;
+        Config.Api config = node.config().api();
+        Servers servers = new Servers(config, Access.of(config, node.troubles()), signals);
+        boolean started = false;
         try {
-            servers.begin(node, routes, healthRoutes);
-            begun = true;
+            servers.bind(node, routes, healthRoutes);
+            started = true;
             return servers;
         } finally {
-            if (!begun) {
+            if (!started) {
                 servers.close();
             }
         }
     }
 
-    private void begin(Node node, List<Route> routes, List<Route> healthRoutes)
+    private void bind(Node node, List<Route> routes, List<Route> healthRoutes)
             throws UnknownHostException, InterruptedException {
-        if (!wanted.health().isEmpty()) {
+        if (!config.health().isEmpty()) {
             RouteTable table = new RouteTable(healthRoutes);
-            health = listen("api.health", HostPort.parse(wanted.health()), service(table, guard(node), Access.OPEN));
+            health = listen("api.health", HostPort.parse(config.health()), context(table, guard(node), Access.OPEN));
         }
-        if (!wanted.enabled() && wanted.socket().isEmpty()) {
+        if (!config.enabled() && config.socket().isEmpty()) {
             return;
         }
         RouteTable table = new RouteTable(routes, true);
-        if (wanted.enabled()) {
-            refuseExposed(wanted.bind().resolve());
-            api = listen("api.bind", wanted.bind(), service(table, guard(node), access));
+        if (config.enabled()) {
+            checkExposure(config.bind().resolve());
+            api = listen("api.bind", config.bind(), context(table, guard(node), access));
         }
-        if (!wanted.socket().isEmpty()) {
-            // no name can lead a page to a file
-            RequestGuard guard = new RequestGuard(wanted.bodyMax().intBytes(), true, List::of);
+        if (!config.socket().isEmpty()) {
+            // DNS rebinding cannot reach a Unix socket, so any host name is allowed
+            RequestGuard guard = new RequestGuard(config.bodyMax().intBytes(), true, List::of);
             socket = SocketServer.start(
-                    Path.of(wanted.socket()), wanted.socketUsers(), service(table, guard, access.bySocket()));
+                    Path.of(config.socket()), config.socketUsers(), context(table, guard, access.bySocket()));
         }
     }
 
-    private void refuseExposed(InetSocketAddress bind) {
-        if (!bind.getAddress().isLoopbackAddress() && !wanted.exposed()) {
+    private void checkExposure(InetSocketAddress bind) {
+        if (!bind.getAddress().isLoopbackAddress() && !config.exposed()) {
             throw new IllegalArgumentException(
                     "api.bind is not a loopback address, and api.exposed is not true: " + bind);
         }
@@ -86,17 +86,17 @@ public final class Servers implements AutoCloseable {
 
     private RequestGuard guard(Node node) {
         return new RequestGuard(
-                wanted.bodyMax().intBytes(),
-                wanted.exposed(),
+                config.bodyMax().intBytes(),
+                config.exposed(),
                 () -> node.config().api().hosts());
     }
 
-    private ServerContext service(RouteTable routes, RequestGuard guard, Access by) {
-        int bodyBytesMax = wanted.bodyMax().intBytes();
+    private ServerContext context(RouteTable routes, RequestGuard guard, Access listenerAccess) {
+        int bodyBytesMax = config.bodyMax().intBytes();
         return new ServerContext(
                 routes,
                 guard,
-                by,
+                listenerAccess,
                 bodyBytesMax,
                 BodyBudget.fitting(bodyBytesMax),
                 watchers,
@@ -104,22 +104,25 @@ public final class Servers implements AutoCloseable {
                 signals);
     }
 
-    private static ApiServer listen(String knob, HostPort at, ServerContext service)
+    private static ApiServer listen(String setting, HostPort at, ServerContext context)
             throws UnknownHostException, InterruptedException {
-        return new ApiServer(service.answering(), new Listener(knob, at, service));
+        return new ApiServer(context.threads(), new Listener(setting, at, context));
     }
 
-    /** Returns the server at {@code api.bind}. Null if the configuration does not want one. */
+    /** Returns the server on {@code api.bind}, or null if it is disabled. */
     public @Nullable ApiServer api() {
         return api;
     }
 
-    /** Returns the server that tells the agent's health and nothing else. Null if the configuration does not want one. */
+    /** Returns the server on {@code api.health}, or null if it is disabled. */
     public @Nullable ApiServer health() {
         return health;
     }
 
-    /** Looks whether files that say who may use the API have changed. To be called again and again, by one thread. */
+    /**
+     * Reloads changed token and certificate files, and closes all watches if the tokens changed. Call it periodically
+     * from one thread.
+     */
     public void look() {
         if (access.look()) {
             watchers.end();

@@ -19,63 +19,63 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file of a Unix socket. Its permissions say which users may connect. So the socket is made in a folder that only this user
- * may enter, and gets its place when it has its permissions.
+ * The file of a Unix socket, whose permissions control who may connect. The socket is bound in a private directory and
+ * moved into place once its permissions are set.
  */
 final class SocketFile {
     private static final Logger LOG = System.getLogger(SocketFile.class.getName());
 
     private final Path file;
-    private final Path folder;
+    private final Path directory;
     private @Nullable FileVersion published;
 
     SocketFile(Path file) {
         this.file = file.toAbsolutePath();
-        this.folder = this.file.resolveSibling(this.file.getFileName() + ".new");
+        this.directory = this.file.resolveSibling(this.file.getFileName() + ".new");
     }
 
     /**
-     * Returns where the socket is to be made.
+     * Creates the private directory and returns the address to bind.
      *
-     * @throws IOException if another agent answers at the file, or it is no socket
+     * @throws IOException if the file exists and is in use, or is not a socket
      */
     UnixDomainSocketAddress begin() throws IOException {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            refuseLive();
+            requireStale();
         }
-        Path hidden = folder.resolve(file.getFileName());
-        Files.deleteIfExists(hidden); // of an agent that died at this moment
-        Files.deleteIfExists(folder);
+        Path hidden = directory.resolve(file.getFileName());
+        Files.deleteIfExists(hidden); // left by an agent that crashed at this step
+        Files.deleteIfExists(directory);
         Files.createDirectory(
-                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         return UnixDomainSocketAddress.of(hidden);
     }
 
-    /** Refuses to take the place of anything but the socket of a dead agent. */
-    private void refuseLive() throws IOException {
+    /** Throws unless the file is a stale socket. */
+    private void requireStale() throws IOException {
         if (!Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                 .isOther()) {
             throw new IOException(file + " is there already, and is no socket");
         }
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            channel.configureBlocking(false); // one that is too busy to accept is alive, too
+            channel.configureBlocking(false); // a listener with a full backlog is alive too
             var _ = channel.connect(UnixDomainSocketAddress.of(file));
         } catch (ConnectException e) {
-            return; // nobody listens there
+            return; // stale
         }
         throw new IOException("another program listens at " + file + " already");
     }
 
-    /** Gives the socket its permissions and its place. */
+    /** Sets the permissions and moves the socket into place. */
     void publish(Set<PosixFilePermission> permissions) throws IOException {
-        Path hidden = folder.resolve(file.getFileName());
+        Path hidden = directory.resolve(file.getFileName());
         Files.setPosixFilePermissions(hidden, permissions);
         Files.move(hidden, file, StandardCopyOption.ATOMIC_MOVE);
         published = FileVersion.of(file);
-        Files.delete(folder);
+        Files.delete(directory);
     }
 
-    /** Removes the file, unless another agent has taken its place. */
+    /** Removes the file, unless another agent has replaced it. */
     void remove() {
         if (published == null || !Objects.equals(FileVersion.of(file), published)) {
             return;
@@ -83,7 +83,7 @@ final class SocketFile {
         try {
             Files.delete(file);
         } catch (IOException e) {
-            LOG.log(Logger.Level.DEBUG, "{0} stays, and the next agent replaces it", file);
+            LOG.log(Logger.Level.DEBUG, "cannot remove {0}; the next agent will replace it", file);
         }
     }
 }

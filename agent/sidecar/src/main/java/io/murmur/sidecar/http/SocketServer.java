@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
 
-/** Answers requests at a Unix socket. */
+/** Serves requests on a Unix socket. */
 final class SocketServer implements AutoCloseable {
     private final SocketFile file;
     private final ApiServer server;
@@ -16,19 +16,19 @@ final class SocketServer implements AutoCloseable {
     }
 
     /**
-     * Starts to answer.
+     * Starts the server.
      *
-     * @param users the permissions of the file: those that may write it may use the API
+     * @param permissions those of the socket file; write permission grants access to the API
      * @throws IllegalArgumentException if the file cannot be used
      */
-    static SocketServer start(Path place, Set<PosixFilePermission> users, ServerContext service)
+    static SocketServer start(Path path, Set<PosixFilePermission> permissions, ServerContext context)
             throws InterruptedException {
-        SocketFile file = new SocketFile(place);
+        SocketFile file = new SocketFile(path);
         try {
-            Listener listener = new Listener("api.socket", file.begin(), service);
-            SocketServer server = new SocketServer(file, new ApiServer(service.answering(), listener));
+            Listener listener = new Listener("api.socket", file.begin(), context);
+            SocketServer server = new SocketServer(file, new ApiServer(context.threads(), listener));
             try {
-                file.publish(users);
+                file.publish(permissions);
                 return server;
             } catch (IOException e) {
                 server.close();

@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The page that shows the swarm in a browser. Its files say nothing of the agent, so they need no token. The page asks the API
- * for everything that it shows. An agent reads a file only when a browser wants it.
+ * Serves the swarm's web page. The files are static and need no token; the page gets all its data from the API. They
+ * are read on demand and not cached.
  */
 final class SwarmPage {
-    /** Where the page is. Its files are beside it. */
+    /** The path of the page and the prefix of its files. */
     static final String HOME = "/ui/";
 
-    private static final String FOLDER = "/io/murmur/sidecar/ui/";
+    private static final String RESOURCES = "/io/murmur/sidecar/ui/";
     private static final Pattern FILE = Pattern.compile(HOME + "(?:([a-z]+\\.(js|css|svg)))?");
     private static final Map<String, String> TYPES = Map.of(
             "html", "text/html; charset=utf-8",
@@ -24,24 +24,24 @@ final class SwarmPage {
             "css", "text/css; charset=utf-8",
             "svg", "image/svg+xml");
 
-    /** The files of the charting library, as its WebJar has them. */
+    /** The charting library's files in its WebJar. */
     private static final Map<String, String> LIBRARY = Map.of(
             "uplot.js", "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.esm.js",
             "uplot.css", "/META-INF/resources/webjars/uplot/1.6.30/dist/uPlot.min.css");
 
-    /** The browser runs and loads only what comes from this agent, and never takes a text for markup. */
+    /** Allows only resources from this agent, and forbids turning strings into markup. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
             + "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
             + "require-trusted-types-for 'script'; trusted-types 'none'";
 
     private SwarmPage() {}
 
-    /** Returns whether a path leads to the page itself, not to one of its files. */
+    /** Returns whether a path refers to the page itself rather than one of its files. */
     static boolean isAt(String path) {
         return path.equals("/") || path.equals("/ui") || path.equals(HOME);
     }
 
-    /** Answers a request for the page. Returns null if the request is for something else. */
+    /** Serves a request for the page or one of its files. Returns null for any other request. */
     static @Nullable ApiResponse answer(ApiRequest request) throws ApiException {
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
         if (!reads) {
@@ -58,7 +58,7 @@ final class SwarmPage {
     }
 
     private static @Nullable ApiResponse file(String name) {
-        try (InputStream in = SwarmPage.class.getResourceAsStream(LIBRARY.getOrDefault(name, FOLDER + name))) {
+        try (InputStream in = SwarmPage.class.getResourceAsStream(LIBRARY.getOrDefault(name, RESOURCES + name))) {
             if (in == null) {
                 return null;
             }

@@ -3,16 +3,16 @@ package io.murmur.sidecar.http;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target in the first line of a request (RFC 9112, section 3.2).
+ * A request target (RFC 9112, section 3.2).
  *
- * @param host with its port; null where the line names none
- * @param path as it was sent; * for the server as a whole
- * @param query as it was sent; null where there is none
+ * @param host with its port; null unless the target is in absolute form
+ * @param path still percent-encoded; * for the server itself
+ * @param query still percent-encoded; null if there is none
  */
 record Target(@Nullable String host, String path, @Nullable String query) {
     private static final String SCHEME = "http://";
 
-    /** Reads a target: a path and perhaps a query, with or without scheme and host. */
+    /** Parses a target in origin, absolute or asterisk form. */
     static Target of(String address) {
         if (!address.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
             return of(null, address);

@@ -12,21 +12,21 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for a token of a file, which people change while the agent runs. */
+/** Authenticates bearer tokens against a file that may change while the agent runs. */
 final class TokenAuthenticator {
     private static final String SCHEME = "Bearer ";
     private static final Problem UNKNOWN =
-            Problem.of(ProblemKind.TOKEN, "the agent does not know the one that was sent");
+            Problem.of(ProblemKind.TOKEN, "the token is unknown to this agent");
     private static final Problem MISSING = Problem.of(
             ProblemKind.TOKEN,
-            "send it as \"Authorization: Bearer TOKEN\"; the command line takes it from MURMUR_TOKEN or --token-file");
+            "send it as \"Authorization: Bearer TOKEN\"; the command line reads it from MURMUR_TOKEN or --token-file");
 
     private final String file;
     private final FollowedFiles<Tokens> tokens;
     private final Troubles troubles;
     private Tokens known;
 
-    /** @throws IllegalArgumentException if the file has a fault */
+    /** @throws IllegalArgumentException if the file is invalid */
     TokenAuthenticator(String file, Troubles troubles) {
         this.file = file;
         this.troubles = troubles;
@@ -39,33 +39,33 @@ final class TokenAuthenticator {
         }
     }
 
-    /** Returns the owner of the token in these headers; a stranger if there is no valid one. */
+    /** Returns the owner of the request's token, or an anonymous caller if there is no valid one. */
     Caller caller(HttpHeaders headers) {
-        String sent = headers.get(HttpHeaderNames.AUTHORIZATION);
-        return sent != null && isBearer(sent)
-                ? tokens.now().caller(sent.substring(SCHEME.length()).strip())
+        String authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
+        return authorization != null && isBearer(authorization)
+                ? tokens.now().caller(authorization.substring(SCHEME.length()).strip())
                 : Caller.STRANGER;
     }
 
-    /** Looks whether the file has changed. Returns whether it has other tokens now. */
+    /** Reloads the file if it has changed. Returns whether it did. */
     boolean look() {
-        String fault = tokens.look();
-        if (fault.isEmpty()) {
-            troubles.end(Trouble.TOKENS, "the API takes the tokens in " + file + " again");
+        String error = tokens.look();
+        if (error.isEmpty()) {
+            troubles.end(Trouble.TOKENS, "the token file " + file + " is valid again");
         } else {
-            troubles.begin(Trouble.TOKENS, fault + ". Until that is mended, the API takes the tokens from before");
+            troubles.begin(Trouble.TOKENS, error + ". The API accepts the previous tokens until this is fixed");
         }
         Tokens before = known;
         known = tokens.now();
         return known != before;
     }
 
-    /** Refuses a request without a valid token, given its header {@code Authorization}. */
-    static Problem refusal(@Nullable String sent) {
-        return isBearer(sent) ? UNKNOWN : MISSING;
+    /** Returns the 401 problem for a request with this {@code Authorization} header. */
+    static Problem refusal(@Nullable String authorization) {
+        return isBearer(authorization) ? UNKNOWN : MISSING;
     }
 
-    /** Returns the header {@code WWW-Authenticate} of a refusal (RFC 6750, section 3). */
+    /** Returns the {@code WWW-Authenticate} header for a problem (RFC 6750, section 3). */
     static String challenge(Problem problem) {
         if (problem.type().equals(ProblemKind.ROLE.type())) {
             return "Bearer error=\"insufficient_scope\"";
@@ -73,7 +73,7 @@ final class TokenAuthenticator {
         return problem.equals(UNKNOWN) ? "Bearer error=\"invalid_token\"" : "Bearer";
     }
 
-    private static boolean isBearer(@Nullable String sent) {
-        return sent != null && sent.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
+    private static boolean isBearer(@Nullable String authorization) {
+        return authorization != null && authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
     }
 }

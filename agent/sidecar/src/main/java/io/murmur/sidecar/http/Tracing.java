@@ -9,23 +9,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The telemetry of one request. It does nothing if the agent sends no telemetry, so that no class of telemetry is loaded then.
+ * The telemetry of one request. With telemetry off it does nothing and loads no telemetry classes.
  *
- * @param request null if there is no telemetry
+ * @param request null if telemetry is off
  */
 record Tracing(@Nullable Request request) {
     private static final Tracing NONE = new Tracing(null);
 
-    /** Begins with a request. */
-    static Tracing begin(ServerContext service, HttpRequest request, Target target) {
-        RequestSignals signals = service.signals();
+    static Tracing begin(ServerContext server, HttpRequest request, Target target) {
+        RequestSignals signals = server.signals();
         return signals == null
                 ? NONE
                 : new Tracing(signals.begin(
                         request.method().name(),
                         target.path(),
                         target.query(),
-                        service.routes().template(target.path()),
+                        server.routes().template(target.path()),
                         name -> request.headers().getAll(name)));
     }
 
@@ -34,20 +33,19 @@ record Tracing(@Nullable Request request) {
         return request == null ? Creation.UNTRACED : request::creation;
     }
 
-    /** Makes the answer within the request's span, so that lines of the log belong to it. */
-    ApiResponse within(Supplier<ApiResponse> answer) {
+    /** Runs the handler inside the request's span, so that its log lines are correlated. */
+    ApiResponse within(Supplier<ApiResponse> handler) {
         if (request == null) {
-            return answer.get();
+            return handler.get();
         }
         try (Scope _ = request.context().makeCurrent()) {
-            return answer.get();
+            return handler.get();
         }
     }
 
-    /** Ends with the answer. */
-    void end(ApiResponse answer) {
+    void end(ApiResponse response) {
         if (request != null) {
-            request.end(answer.status, answer.failed());
+            request.end(response.status, response.failed());
         }
     }
 }

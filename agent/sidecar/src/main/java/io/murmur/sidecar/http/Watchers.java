@@ -5,30 +5,30 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Limits the number of watches. */
+/** Tracks open watches and limits their number. */
 final class Watchers {
     private final int max;
-    private final AtomicInteger now = new AtomicInteger();
+    private final AtomicInteger open = new AtomicInteger();
     private final Set<Channel> connections = ConcurrentHashMap.newKeySet();
 
     Watchers(int max) {
         this.max = max;
     }
 
-    /** Counts a connection until it ends. Throws if there are too many. */
+    /** Counts a connection until it closes. Throws if the limit is reached. */
     void add(Channel connection) throws ApiException {
-        if (now.incrementAndGet() > max) {
-            now.decrementAndGet();
-            throw new ApiException(Problem.of(ProblemKind.WATCHERS, "up to " + max));
+        if (open.incrementAndGet() > max) {
+            open.decrementAndGet();
+            throw new ApiException(Problem.of(ProblemKind.WATCHERS, "the limit is " + max));
         }
         connections.add(connection);
         var _ = connection.closeFuture().addListener(closed -> {
             connections.remove(connection);
-            now.decrementAndGet();
+            open.decrementAndGet();
         });
     }
 
-    /** Ends all watches. Their clients may begin again, if they still may watch. */
+    /** Closes all watches, so that their clients must authenticate again. */
     void end() {
         for (Channel connection : connections) {
             var _ = connection.close();

@@ -4,31 +4,31 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The documents about several writes in one request. */
+/** The JSON documents of batch writes and bulk deletes. */
 public final class BatchDocuments {
     private BatchDocuments() {}
 
     /**
-     * Several changes, which are all made or none.
+     * A batch of changes, applied atomically.
      *
-     * @param changes 1 to 128 of them, each of another key
+     * @param changes 1 to 128 changes, each to a different key
      */
     public record ChangesDocument(List<WantedChange> changes) {}
 
     /**
-     * One change: a value for a key, or its deletion.
+     * One change in a batch: a write or a deletion.
      *
      * @param key the key as text
-     * @param keyBase64 the key in Base64, in place of {@code key}
+     * @param keyBase64 the key in Base64, instead of {@code key}
      * @param value the value as text
-     * @param valueBase64 the value in Base64, in place of {@code value}
-     * @param delete {@code true} to delete the key, in place of a value
-     * @param scope {@code swarm}, {@code group} or {@code agent}; {@code swarm} if it is absent
+     * @param valueBase64 the value in Base64, instead of {@code value}
+     * @param delete {@code true} to delete the key, instead of a value
+     * @param scope {@code swarm} (the default), {@code group} or {@code agent}
      * @param writers the only agents that may write the key, as in the parameter of that name
-     * @param ttl how long the entry stays, such as {@code 30s}
-     * @param lifetime {@code owner} if the entry ends with the agent that writes it
-     * @param ifMatch the version that the entry must have now
-     * @param ifAbsent {@code true} if there must be no entry now
+     * @param ttl the time to live of the entry, such as {@code 30s}
+     * @param lifetime {@code owner} if the entry expires when its writer dies or leaves
+     * @param ifMatch the version that the entry must currently have
+     * @param ifAbsent {@code true} if the entry must not exist
      */
     public record WantedChange(
             @Nullable String key,
@@ -44,17 +44,17 @@ public final class BatchDocuments {
             @Nullable Boolean ifAbsent) {}
 
     /**
-     * The entries that were written together.
+     * The entries that a batch wrote.
      *
      * @param entries in the order of the changes
      */
     public record WrittenDocument(List<EntryDocument> entries) {}
 
     /**
-     * What was deleted.
+     * The result of a bulk delete.
      *
-     * @param deleted how many keys
-     * @param more whether there are more of these keys: send the request again
+     * @param deleted the number of keys deleted
+     * @param more whether matching keys remain; repeat the request to delete them
      */
     public record DeletedDocument(int deleted, boolean more) {}
 }

@@ -27,9 +27,9 @@ import io.murmur.sidecar.node.View;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers requests that change several keys. */
+/** Handles batch writes and bulk deletes. */
 final class BatchRequests {
-    /** The most keys that one request deletes. It takes an agent a second or two. */
+    /** The maximum number of keys that one request deletes. That takes a second or two. */
     private static final int DELETED_MAX = 4_096;
 
     private final Node node;
@@ -47,14 +47,14 @@ final class BatchRequests {
     List<Route> routes() {
         return List.of(
                 Route.post("/v1/entries", this::write)
-                        .does("Writes and deletes up to 128 entries together: all of them, or none.")
+                        .does("Writes and deletes up to 128 entries atomically.")
                         .reads(ChangesDocument.class)
                         .tells(WrittenDocument.class)
                         .writesEntries()
                         .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER, ProblemKind.RESERVED),
                 Route.delete("/v1/entries", this::delete)
                         .does(
-                                "Deletes all entries whose keys begin with a `prefix`, or that only `writers` may write. One request deletes up to 4,096.")
+                                "Deletes the entries that match `prefix` or `writers`, up to 4,096 per request.")
                         .takes(SCOPE, WRITERS, PREFIX)
                         .tells(DeletedDocument.class)
                         .writesEntries()
@@ -62,19 +62,19 @@ final class BatchRequests {
     }
 
     private ApiResponse write(ApiRequest request) throws ApiException {
-        List<EntryDocument> written = written(reader.read(request.body()), request).stream()
+        List<EntryDocument> written = apply(reader.read(request.body()), request).stream()
                 .map(entries::document)
                 .toList();
         return ApiResponse.json(200, new WrittenDocument(written))
                 .wrote(written.stream().map(EntryDocument::label).toList());
     }
 
-    private List<Entry> written(List<GuardedDraft> drafts, ApiRequest request) throws ApiException {
+    private List<Entry> apply(List<GuardedDraft> drafts, ApiRequest request) throws ApiException {
         return switch (Entries.patiently(node.write(drafts, request.creation()))) {
-            case JointOutcome.Written(List<Entry> made) -> made;
+            case JointOutcome.Written(List<Entry> applied) -> applied;
             case JointOutcome.Refused(Refusal reason, int draft) ->
                 throw new ApiException(
-                        drafts.size() > 1 ? entries.refusal(reason).of(draft) : entries.refusal(reason));
+                        drafts.size() > 1 ? entries.refusal(reason).forChange(draft) : entries.refusal(reason));
         };
     }
 
@@ -82,7 +82,7 @@ final class BatchRequests {
         Scope scope = request.scope();
         KeyPrefixes prefixes = keys.prefixes(request);
         if (prefixes.areOpen()) {
-            throw new ApiException(Problem.badRequest("name a prefix that is not empty, or writers"));
+            throw new ApiException(Problem.badRequest("a non-empty prefix or writers is required"));
         }
         List<GuardedDraft> drafts = new ArrayList<>();
         View view = node.view();
@@ -100,9 +100,9 @@ final class BatchRequests {
         for (int from = 0; from < deleted; from += ChangeReader.CHANGES_MAX) {
             int to = Math.min(deleted, from + ChangeReader.CHANGES_MAX);
             try {
-                var _ = written(drafts.subList(from, to), request);
+                var _ = apply(drafts.subList(from, to), request);
             } catch (ApiException e) {
-                throw from == 0 ? e : new ApiException(e.problem().after(from + " keys were deleted before"));
+                throw from == 0 ? e : new ApiException(e.problem().after(from + " keys were already deleted"));
             }
         }
         return ApiResponse.json(200, new DeletedDocument(deleted, drafts.size() > DELETED_MAX));

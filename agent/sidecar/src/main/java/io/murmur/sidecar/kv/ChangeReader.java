@@ -26,11 +26,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the changes of one request, and refuses what cannot be made together. */
+/** Parses and validates the changes of a batch. */
 final class ChangeReader {
-    /** The most changes of one request. */
     static final int CHANGES_MAX = 128;
-    /** The longest request, in bytes. All its changes are made in one turn of the agent. */
+    /** The maximum request size. A batch is applied in a single turn of the agent's event loop. */
     static final int BYTES_MAX = 1 << 20;
 
     private final Node node;
@@ -43,34 +42,34 @@ final class ChangeReader {
         this.limits = node.config().settings().limits();
     }
 
-    private record Named(Bytes key, Scope scope) {}
+    private record ScopedKey(Bytes key, Scope scope) {}
 
     List<GuardedDraft> read(byte[] body) throws ApiException {
         if (body.length > BYTES_MAX) {
             throw new ApiException(
-                    Problem.of(ProblemKind.BODY_SIZE, "several changes have up to " + BYTES_MAX + " bytes"));
+                    Problem.of(ProblemKind.BODY_SIZE, "the limit for a batch is " + BYTES_MAX + " bytes"));
         }
-        List<WantedChange> wanted = parse(body);
-        if (wanted.isEmpty() || wanted.size() > CHANGES_MAX) {
+        List<WantedChange> changes = parse(body);
+        if (changes.isEmpty() || changes.size() > CHANGES_MAX) {
             throw new ApiException(Problem.badRequest("changes must have 1 to " + CHANGES_MAX + " items"));
         }
-        List<GuardedDraft> drafts = new ArrayList<>(wanted.size());
-        Set<Named> seen = new HashSet<>();
-        for (int i = 0; i < wanted.size(); i++) {
+        List<GuardedDraft> drafts = new ArrayList<>(changes.size());
+        Set<ScopedKey> seen = new HashSet<>();
+        for (int i = 0; i < changes.size(); i++) {
             try {
-                GuardedDraft draft = draft(wanted.get(i));
-                if (!seen.add(new Named(draft.draft().key(), draft.draft().scope()))) {
-                    throw new ApiException(Problem.badRequest("an earlier change is of the same key"));
+                GuardedDraft draft = draft(changes.get(i));
+                if (!seen.add(new ScopedKey(draft.draft().key(), draft.draft().scope()))) {
+                    throw new ApiException(Problem.badRequest("duplicate key"));
                 }
                 drafts.add(draft);
             } catch (ApiException e) {
-                throw new ApiException(e.problem().of(i));
+                throw new ApiException(e.problem().forChange(i));
             }
         }
         return drafts;
     }
 
-    @SuppressWarnings("ConstantValue") // JSON may leave out what a document needs
+    @SuppressWarnings("ConstantValue") // Jackson may leave a required field null
     private static List<WantedChange> parse(byte[] body) throws ApiException {
         try {
             ChangesDocument document = Json.readStrictly(body, ChangesDocument.class);
@@ -78,7 +77,7 @@ final class ChangeReader {
                 return document.changes();
             }
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest("not a document of changes: " + e.getMessage()));
+            throw new ApiException(Problem.badRequest("invalid batch: " + e.getMessage()));
         }
         throw new ApiException(Problem.badRequest("the body must be {\"changes\": [...]}"));
     }
@@ -86,18 +85,18 @@ final class ChangeReader {
     private GuardedDraft draft(WantedChange change) throws ApiException {
         byte[] name = bytes("key", change.key(), change.keyBase64());
         if (name == null) {
-            throw new ApiException(Problem.badRequest("it needs a key"));
+            throw new ApiException(Problem.badRequest("key is required"));
         }
         Bytes key = Bytes.of(keys.written(name, change.writers()));
         Scope scope = scope(change.scope());
         byte[] value = bytes("value", change.value(), change.valueBase64());
         boolean deletes = Boolean.TRUE.equals(change.delete());
         if (deletes == (value != null)) {
-            throw new ApiException(Problem.badRequest("it needs either a value or \"delete\": true"));
+            throw new ApiException(Problem.badRequest("either a value or \"delete\": true is required"));
         }
         Lifetime lifetime = lifetime(change, scope);
         if (deletes && lifetime.ends()) {
-            throw new ApiException(Problem.badRequest("a deletion takes neither ttl nor lifetime"));
+            throw new ApiException(Problem.badRequest("a deletion cannot have a ttl or lifetime"));
         }
         EntryDraft.Content content =
                 deletes ? new EntryDraft.Deletion() : new EntryDraft.Value(Bytes.of(Objects.requireNonNull(value)));
@@ -106,7 +105,7 @@ final class ChangeReader {
 
     private byte @Nullable [] bytes(String field, @Nullable String text, @Nullable String base64) throws ApiException {
         if (text != null && base64 != null) {
-            throw new ApiException(Problem.badRequest("it has both " + field + " and " + field + "Base64"));
+            throw new ApiException(Problem.badRequest(field + " and " + field + "Base64 are mutually exclusive"));
         }
         try {
             byte[] bytes = text != null
@@ -115,12 +114,12 @@ final class ChangeReader {
             if (bytes != null && field.equals("value") && bytes.length > limits.valueBytesMax()) {
                 throw new ApiException(Problem.of(
                         ProblemKind.VALUE_SIZE,
-                        "among several changes, up to " + limits.valueBytesMax()
-                                + " bytes; write longer values alone"));
+                        "the limit in a batch is " + limits.valueBytesMax()
+                                + " bytes; write larger values separately"));
             }
             return bytes;
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest(field + "Base64 is not Base64"));
+            throw new ApiException(Problem.badRequest(field + "Base64 is not valid Base64"));
         }
     }
 
@@ -138,24 +137,24 @@ final class ChangeReader {
 
     private Lifetime lifetime(WantedChange change, Scope scope) throws ApiException {
         String lifetime = change.lifetime() == null ? "unlimited" : change.lifetime();
-        if (Parameter.LIFETIME.values() instanceof Parameter.Choice(List<String> words) && !words.contains(lifetime)) {
+        if (Parameter.LIFETIME.values() instanceof Parameter.Choice(List<String> options) && !options.contains(lifetime)) {
             throw Parameter.LIFETIME.refused();
         }
         return Lifetimes.of(change.ttl(), lifetime, scope, node);
     }
 
-    /** What is deleted must be there, as with a request for one key. */
+    /** A deletion requires the entry to exist, as it does for a single key. */
     private static Condition condition(WantedChange change, boolean deletes) throws ApiException {
         String version = change.ifMatch();
         if (Boolean.TRUE.equals(change.ifAbsent())) {
             if (deletes || version != null) {
-                throw new ApiException(Problem.badRequest("ifAbsent is only for a value, and without ifMatch"));
+                throw new ApiException(Problem.badRequest("ifAbsent cannot be combined with delete or ifMatch"));
             }
-            return held -> held == null;
+            return current -> current == null;
         }
         if (version == null) {
-            return deletes ? held -> held != null : Condition.NONE;
+            return deletes ? current -> current != null : Condition.NONE;
         }
-        return held -> held != null && Version.text(held.version()).equals(version);
+        return current -> current != null && Version.text(current.version()).equals(version);
     }
 }

@@ -43,9 +43,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes entries, and proves them. A call may take a while and belongs on a virtual thread. */
+/** Reads, writes and proves entries. Calls may block, so run them on a virtual thread. */
 public final class Entries {
-    private static final long PATIENCE_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 5;
     private static final long PAGE_BYTES_MAX = 8 << 20;
 
     private final Node node;
@@ -53,8 +53,7 @@ public final class Entries {
     private final long pageBytesMax;
     private final Cache<ProofKey, ProofDocument> proofs;
 
-    /** Names a proof: each has one root and one place. */
-    private record ProofKey(Hash root, Hash place) {}
+    private record ProofKey(Hash root, Hash keyHash) {}
 
     public Entries(Node node) {
         this.node = node;
@@ -62,10 +61,10 @@ public final class Entries {
         this.pageBytesMax =
                 Math.min(PAGE_BYTES_MAX, HeapShares.of(node.config()).historyBytes() / 2);
         long proofBytes = HeapShares.of(node.config()).historyBytes();
-        int least = (int) (proofBytes / Math.max(1, node.config().caches().proofs()));
+        int weightMin = (int) (proofBytes / Math.max(1, node.config().caches().proofs()));
         this.proofs = Caffeine.newBuilder()
                 .maximumWeight(node.config().caches().proofs() == 0 ? 0 : proofBytes)
-                .weigher((ProofKey key, ProofDocument proof) -> Math.max(least, memoryBytes(proof)))
+                .weigher((ProofKey key, ProofDocument proof) -> Math.max(weightMin, memoryBytes(proof)))
                 .executor(Runnable::run)
                 .build();
     }
@@ -74,9 +73,9 @@ public final class Entries {
         return get(node.view(), key, scope);
     }
 
-    /** Returns the entry that a view has under a key. */
+    /** Returns the entry under a key in this view. Throws a 404 problem if there is none. */
     public Entry get(View view, byte[] key, Scope scope) throws ApiException {
-        Entry entry = view.find(scope, place(key, scope));
+        Entry entry = view.find(scope, keyHash(key, scope));
         if (entry == null) {
             throw new ApiException(Problem.notFound("no entry of scope " + Documents.lower(scope) + " has this key"));
         }
@@ -90,18 +89,18 @@ public final class Entries {
 
     public Entry put(byte[] key, byte[] value, Scope scope, Lifetime lifetime, Condition condition, Creation creation)
             throws ApiException {
-        place(key, scope);
+        keyHash(key, scope);
         if (value.length > limits.valueBytesMax()) {
-            return written(node.refer(key, value, scope, lifetime, condition, creation));
+            return awaitEntry(node.refer(key, value, scope, lifetime, condition, creation));
         }
         EntryDraft.Value inline = new EntryDraft.Value(Bytes.of(value));
-        return written(
+        return awaitEntry(
                 lifetime.ends()
                         ? node.write(new EntryDraft(Bytes.of(key), inline, scope, lifetime), condition, creation)
                         : node.put(key, value, scope, condition, creation));
     }
 
-    /** Returns the bytes of a value, from another agent if need be. */
+    /** Returns the value of an entry. A large value may have to be fetched from another agent. */
     byte[] value(Entry entry) throws ApiException {
         if (entry.kind() != Kind.REFERENCE) {
             return entry.value();
@@ -110,46 +109,43 @@ public final class Entries {
         Bytes bytes = patiently(fetching);
         if (bytes == null) {
             throw new ApiException(
-                    Problem.of(ProblemKind.ELSEWHERE, "nobody who has it answers; try again a little later"));
+                    Problem.of(ProblemKind.ELSEWHERE, "no agent that has it responded; retry later"));
         }
         return bytes.toArray();
     }
 
     Entry delete(byte[] key, Scope scope, Condition condition, Creation creation) throws ApiException {
         get(key, scope);
-        return written(node.delete(key, scope, condition, creation));
+        return awaitEntry(node.delete(key, scope, condition, creation));
     }
 
-    /** Waits until enough agents hold an entry that was just written. Throws if they do not in time. */
+    /** Waits until {@code copies} agents have the entry. Throws on timeout. */
     void spread(Entry entry, int copies, Duration within) throws ApiException {
         if (copies == 1) {
             return;
         }
-        int known = patiently(node.copies(entry, copies, within.toNanos()), within.toSeconds() + PATIENCE_SECONDS);
+        int known = patiently(node.copies(entry, copies, within.toNanos()), within.toSeconds() + TIMEOUT_SECONDS);
         if (known < copies) {
             throw new ApiException(Problem.copies(known, copies));
         }
     }
 
-    /**
-     * Lists the entries of a scope in the order of their keys: those whose keys begin in one of some ways and come after
-     * {@code after}.
-     */
+    /** Lists the matching entries of a scope in key order, starting after the key {@code after}. */
     EntriesDocument list(Scope scope, KeyPrefixes prefixes, byte @Nullable [] after, int max) {
         Comparator<Entry> byKey = Comparator.comparing(Entry::keyBytes, Arrays::compareUnsigned);
-        PriorityQueue<Entry> least = new PriorityQueue<>(byKey.reversed());
+        PriorityQueue<Entry> smallest = new PriorityQueue<>(byKey.reversed());
         View view = node.view();
         view.of(scope).forEach(scope, entry -> {
             if (view.isShown(entry)
                     && (!prefixes.areOpen() || !isReserved(entry))
-                    && isWanted(entry.keyBytes(), prefixes, after)) {
-                least.add(entry);
-                if (least.size() > max + 1) {
-                    least.remove();
+                    && matches(entry.keyBytes(), prefixes, after)) {
+                smallest.add(entry);
+                if (smallest.size() > max + 1) {
+                    smallest.remove();
                 }
             }
         });
-        Entry[] found = least.toArray(new Entry[0]);
+        Entry[] found = smallest.toArray(new Entry[0]);
         Arrays.sort(found, byKey);
         int length = pageLength(found, max);
         String next = found.length > length ? HexFormat.of().formatHex(found[length - 1].keyBytes()) : null;
@@ -157,12 +153,12 @@ public final class Entries {
                 Arrays.stream(found).limit(length).map(this::document).toList(), next);
     }
 
-    /** Returns an entry for readers, with its end. */
+    /** Returns the document of an entry, including its expiry. */
     EntryDocument document(Entry entry) {
         return EntryDocument.of(entry, node.view().ends());
     }
 
-    /** Returns how many entries fit the page. Long entries make it shorter, because the answer is made in memory. */
+    /** Returns the number of entries in the page. Large entries shorten it, because the response is built in memory. */
     private int pageLength(Entry[] found, int max) {
         long bytes = 0;
         for (int i = 0; i < Math.min(found.length, max); i++) {
@@ -174,41 +170,41 @@ public final class Entries {
         return Math.min(found.length, max);
     }
 
-    /** Returns whether the agent that wrote an entry did so by itself. Only those who ask for such entries want them. */
+    /** Returns whether this is an agent's internal entry. These are hidden unless a client selects them. */
     public static boolean isReserved(Entry entry) {
         OwnedName owned = OwnedName.read(entry.keyBytes());
         return owned != null && owned.isReserved();
     }
 
-    private static boolean isWanted(byte[] key, KeyPrefixes prefixes, byte @Nullable [] after) {
+    private static boolean matches(byte[] key, KeyPrefixes prefixes, byte @Nullable [] after) {
         return prefixes.begin(key) && (after == null || Arrays.compareUnsigned(key, after) > 0);
     }
 
     /**
-     * Proves that a key is in a state, or that it is not.
+     * Proves the presence or absence of a key.
      *
-     * @param under the root of the proof: that of the whole swarm, or that of this agent's state
+     * @param under selects the swarm root or this agent's state root
      */
     ProofDocument proof(byte[] key, Scope scope, Scope under) throws ApiException {
         if (scope == Scope.AGENT || !scope.reaches(under)) {
-            throw new ApiException(Problem.badRequest("no such root is about keys of scope " + Documents.lower(scope)));
+            throw new ApiException(Problem.badRequest("this root does not cover keys of scope " + Documents.lower(scope)));
         }
-        Hash place = place(key, scope);
+        Hash keyHash = keyHash(key, scope);
         View view = node.view();
         State state = view.state();
         Hash root = state.root(under, new Hasher());
-        ProofDocument proof = proofs.get(new ProofKey(root, place), wanted -> prove(state, key, scope, under));
-        Entry held = state.get(place);
+        ProofDocument proof = proofs.get(new ProofKey(root, keyHash), _ -> prove(state, key, scope, under));
+        Entry held = state.get(keyHash);
         return held != null && view.ends().hide(held) ? proof.over() : proof;
     }
 
     public static ProofDocument prove(State state, byte[] key, Scope scope, Scope under) {
         Hasher hasher = new Hasher();
-        Hash place = scope.place(key, hasher);
-        Proof proof = state.prove(place, under, hasher);
+        Hash keyHash = scope.place(key, hasher);
+        Proof proof = state.prove(keyHash, under, hasher);
         byte[] proofBytes = new byte[proof.encodedLength()];
         proof.encode(proofBytes, 0);
-        Entry entry = state.get(place);
+        Entry entry = state.get(keyHash);
         byte[] entryBytes = new byte[entry == null ? 0 : entry.encodedLength()];
         if (entry != null) {
             entry.encode(entryBytes, 0);
@@ -217,7 +213,7 @@ public final class Entries {
                 entry == null ? "absent" : entry.isTombstone() ? "deleted" : "present",
                 Documents.base64(key),
                 Documents.lower(scope),
-                place.hex(),
+                keyHash.hex(),
                 under == Scope.SWARM ? "swarm" : "state",
                 state.root(under, hasher).hex(),
                 Documents.base64(proofBytes),
@@ -227,7 +223,7 @@ public final class Entries {
                 null);
     }
 
-    /** Estimates the memory of a proof. Its entry is there as text and encoded. */
+    /** Estimates the heap size of a proof, which contains its entry both as text and encoded. */
     private static int memoryBytes(ProofDocument proof) {
         return 1_024
                 + 2 * proof.proofBytes()
@@ -236,49 +232,53 @@ public final class Entries {
 
     ConvergenceDocument convergence(byte[] key, Scope scope) throws ApiException {
         if (scope == Scope.AGENT) {
-            throw new ApiException(Problem.badRequest("keys of scope agent stay where they are"));
+            throw new ApiException(Problem.badRequest("keys of scope agent are not replicated"));
         }
-        CompletableFuture<Convergence.@Nullable Estimate> asked = node.convergence(place(key, scope));
-        Convergence.Estimate estimate = patiently(asked);
+        CompletableFuture<Convergence.@Nullable Estimate> pending = node.convergence(keyHash(key, scope));
+        Convergence.Estimate estimate = patiently(pending);
         if (estimate == null) {
-            throw new ApiException(Problem.notFound("nothing is known of how far this key has come"));
+            throw new ApiException(Problem.notFound("there is no convergence estimate for this key"));
         }
         return ConvergenceDocument.of(estimate);
     }
 
-    private Hash place(byte[] key, Scope scope) throws ApiException {
+    private Hash keyHash(byte[] key, Scope scope) throws ApiException {
         if (key.length == 0 || key.length > limits.keyBytesMax()) {
             throw new ApiException(refusal(Refusal.KEY_SIZE));
         }
         return scope.place(key, new Hasher());
     }
 
-    private Entry written(CompletableFuture<Outcome> writing) throws ApiException {
+    private Entry awaitEntry(CompletableFuture<Outcome> writing) throws ApiException {
         return switch (patiently(writing)) {
             case Outcome.Written(Entry entry) -> entry;
             case Outcome.Refused(Refusal reason) -> throw new ApiException(refusal(reason));
         };
     }
 
-    /** Waits for something that the agent writes about itself. Null says that nothing had to be written. */
+    /**
+     * Waits for a write of an internal entry, and throws if it is rejected. A null outcome means that no write was
+     * needed.
+     */
     public void made(CompletableFuture<@Nullable Outcome> writing) throws ApiException {
         if (patiently(writing) instanceof Outcome.Refused(Refusal reason)) {
             throw new ApiException(refusal(reason));
         }
     }
 
-    public static <T extends @Nullable Object> T patiently(CompletableFuture<T> answer) throws ApiException {
-        return patiently(answer, PATIENCE_SECONDS);
+    /** Waits up to five seconds for a result from the agent, and maps a failure or timeout to a problem. */
+    public static <T extends @Nullable Object> T patiently(CompletableFuture<T> future) throws ApiException {
+        return patiently(future, TIMEOUT_SECONDS);
     }
 
-    private static <T extends @Nullable Object> T patiently(CompletableFuture<T> answer, long seconds)
+    private static <T extends @Nullable Object> T patiently(CompletableFuture<T> future, long seconds)
             throws ApiException {
         try {
-            return answer.get(seconds, TimeUnit.SECONDS);
+            return future.get(seconds, TimeUnit.SECONDS);
         } catch (TimeoutException | ExecutionException e) {
             if (e.getCause() instanceof Condition.Unmet unmet) {
                 Problem problem = Preconditions.unmet(unmet.held());
-                throw new ApiException(unmet.isOneOfSeveral() ? problem.of(unmet.draft()) : problem);
+                throw new ApiException(unmet.isOneOfSeveral() ? problem.forChange(unmet.draft()) : problem);
             }
             if (e.getCause() instanceof Unsaved unsaved) {
                 String detail = String.valueOf(unsaved.getMessage());
@@ -293,21 +293,21 @@ public final class Entries {
 
     Problem refusal(Refusal reason) {
         return switch (reason) {
-            case KEY_SIZE -> Problem.of(ProblemKind.KEY_SIZE, "keys have 1 to " + limits.keyBytesMax() + " bytes");
-            case KEY_OWNER -> Problem.of(ProblemKind.KEY_OWNER, "only the agents that it names may write it");
-            case VALUE_SIZE -> Problem.of(ProblemKind.VALUE_SIZE, "up to " + limits.valueBytesMax() + " bytes");
-            case FULL -> Problem.of(ProblemKind.FULL, "delete something, or raise the agent's limits or memory");
-            case BUSY -> Problem.of(ProblemKind.BUSY, "earlier writes wait to be passed on; try again a little later");
-            case LEAVING -> Problem.of(ProblemKind.LEAVING, "write to another one");
+            case KEY_SIZE -> Problem.of(ProblemKind.KEY_SIZE, "a key must have 1 to " + limits.keyBytesMax() + " bytes");
+            case KEY_OWNER -> Problem.of(ProblemKind.KEY_OWNER, "only its writers may change it");
+            case VALUE_SIZE -> Problem.of(ProblemKind.VALUE_SIZE, "the limit is " + limits.valueBytesMax() + " bytes");
+            case FULL -> Problem.of(ProblemKind.FULL, "delete entries, or raise the agent's limits or memory");
+            case BUSY -> Problem.of(ProblemKind.BUSY, "earlier writes are waiting to be gossiped; retry later");
+            case LEAVING -> Problem.of(ProblemKind.LEAVING, "write to another agent");
             case CLOCK -> Problem.of(ProblemKind.CLOCK, node.troubles().reason(Trouble.CLOCK));
             case IDENTITY -> silent();
         };
     }
 
-    /** The agent is silent, so no other agent would get what is written here. */
+    /** Returns the problem of an agent that is silent because of a duplicate identity, and so cannot spread writes. */
     public static Problem silent() {
         return Problem.of(
                 ProblemKind.IDENTITY,
-                "it started first, so that this one is silent; stop one of them, or start it once with --new-identity");
+                "the other agent started first, so this one is silent; stop one of them, or start it once with --new-identity");
     }
 }

@@ -17,30 +17,31 @@ import io.murmur.protocol.state.Writer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON documents about entries and their proofs. */
+/** The JSON documents of entries and proofs. */
 public final class EntryDocuments {
     private EntryDocuments() {}
 
     /**
      * An entry.
      *
-     * @param key the key as text; absent if the key is not UTF-8
+     * @param key the key as text; absent if it is not UTF-8
      * @param keyBase64 the key in Base64; present only if it is not UTF-8
-     * @param kind {@code inline} for a short value, {@code reference} for a long one, {@code tombstone} for a deleted key
-     * @param value the value as text; absent if it is long, deleted or not UTF-8
-     * @param valueBase64 the value in Base64; present only if it is short and not UTF-8
-     * @param reference the hash of a long value
-     * @param referenceBytes the length of a long value
+     * @param kind {@code inline} for a small value, {@code reference} for a large one, {@code tombstone} for a deleted
+     *     key
+     * @param value the value as text; absent if it is large, deleted or not UTF-8
+     * @param valueBase64 the value in Base64; present only if it is inline and not UTF-8
+     * @param reference the hash of a large value
+     * @param referenceBytes the length of a large value
      * @param scope {@code swarm}, {@code group} or {@code agent}
      * @param version milliseconds since the Unix epoch, a dot, and a counter
-     * @param writtenMillis when it was written, in milliseconds since the Unix epoch
+     * @param writtenMillis the time of the write, in milliseconds since the Unix epoch
      * @param owner the id of the agent that wrote it
-     * @param contentHash the hash that the owner signed and a proof shows
-     * @param writers the identities of the only agents that may write the key; absent if anybody may
-     * @param name the name in a key with writers as text; absent if it is not UTF-8
-     * @param nameBase64 the name in a key with writers in Base64; present only if it is not UTF-8
-     * @param endsMillis when it ends by itself, in milliseconds since the Unix epoch; absent if no time is set
-     * @param lifetime {@code owner} if it ends with the agent that wrote it; absent otherwise
+     * @param contentHash the hash that the owner signed and that a proof covers
+     * @param writers the identities of the only agents that may write the key; absent if any agent may
+     * @param name the name part of a key with writers, as text; absent if it is not UTF-8
+     * @param nameBase64 the name part of a key with writers, in Base64; present only if it is not UTF-8
+     * @param endsMillis the expiry time, in milliseconds since the Unix epoch; absent if it has no TTL
+     * @param lifetime {@code owner} if it expires when its writer dies or leaves; absent otherwise
      */
     public record EntryDocument(
             @Nullable String key,
@@ -93,7 +94,7 @@ public final class EntryDocuments {
                     ends.isAsOwner(entry) ? "owner" : null);
         }
 
-        /** Returns what is left of the entry after its end. */
+        /** Returns this entry as a tombstone, which is how a watch reports its expiry. */
         public EntryDocument deleted() {
             return new EntryDocument(
                     key,
@@ -115,7 +116,7 @@ public final class EntryDocuments {
                     null);
         }
 
-        /** Returns the key for people, or the name in a key with writers. */
+        /** Returns the key for display, or only the name if the key has writers. */
         public String label() {
             if (writers != null) {
                 return name != null ? unmistakable(name) : BASE64 + nameBase64;
@@ -123,7 +124,7 @@ public final class EntryDocuments {
             return key != null ? unmistakable(key) : BASE64 + keyBase64;
         }
 
-        /** Returns the value for people. */
+        /** Returns the value for display. */
         public String content() {
             if (value != null) {
                 return unmistakable(value);
@@ -135,27 +136,28 @@ public final class EntryDocuments {
     /**
      * A page of entries.
      *
-     * @param entries in the order of their keys
-     * @param next the parameter {@code after} for the next page; absent on the last page
+     * @param entries in key order
+     * @param next the {@code after} parameter for the next page; absent on the last page
      */
     public record EntriesDocument(
             List<EntryDocument> entries, @Nullable String next) {}
 
     /**
-     * Everything that a stranger needs to check what this agent holds under a key.
+     * Everything that a third party needs to verify what this agent stores under a key.
      *
      * @param verdict {@code present}; {@code deleted} if the entry is a tombstone; {@code absent} if there is no entry
      * @param keyBase64 the key in Base64
-     * @param scope of the key
-     * @param place in the trie: the hash of the key, with its first bit set unless the scope is {@code swarm}
+     * @param scope the scope of the key
+     * @param place the position in the trie: the hash of the key, with its first bit set unless the scope is
+     *     {@code swarm}
      * @param under the root that the proof leads to: {@code state} or {@code swarm}
-     * @param root to compare with a root from elsewhere; all agents that agree have the same swarm root
+     * @param root the root hash, to compare with one from another source; converged agents have the same swarm root
      * @param proof the encoded proof in Base64
      * @param proofBytes the length of the encoded proof
      * @param entry the encoded entry in Base64, with its owner's signature; absent if there is no entry
-     * @param content the same entry, to read; absent if there is no entry
-     * @param ended {@code true} if the entry has ended by itself, so that readers do not see it any more. It can be proved until
-     *     it is deleted, some seconds later or when all members are there again; absent otherwise
+     * @param content the same entry, decoded; absent if there is no entry
+     * @param ended {@code true} if the entry has expired and is hidden from readers; absent otherwise. It can be proved
+     *     until it is deleted, some seconds later or once all members are back
      */
     public record ProofDocument(
             String verdict,
@@ -176,10 +178,10 @@ public final class EntryDocuments {
     }
 
     /**
-     * How far the swarm agrees on an entry.
+     * How far an entry has spread.
      *
-     * @param share the estimated share of live agents that hold the entry, 0 to 1
-     * @param samples the number of agents that the estimate rests on
+     * @param share the estimated share of live agents that have the entry, 0 to 1
+     * @param samples the number of agents sampled
      * @param ageMillis milliseconds since the entry was written
      */
     public record ConvergenceDocument(double share, int samples, long ageMillis) {

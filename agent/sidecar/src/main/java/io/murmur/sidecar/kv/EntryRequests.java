@@ -11,7 +11,7 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.node.Node;
 import java.time.Duration;
 
-/** Answers requests to read, write or delete the entry of one key, with their conditions. */
+/** Handles reads, writes and deletes of a single key, including conditional ones. */
 final class EntryRequests {
     private final Entries entries;
     private final RequestKeys keys;
@@ -34,7 +34,7 @@ final class EntryRequests {
     }
 
     ApiResponse put(ApiRequest request) throws ApiException {
-        Spreading spreading = Spreading.of(request);
+        Replication replication = Replication.of(request);
         Entry written = entries.put(
                 keys.written(request),
                 request.body(),
@@ -42,35 +42,35 @@ final class EntryRequests {
                 Lifetimes.of(request, node),
                 Preconditions.of(request),
                 request.creation());
-        ApiResponse answer = ApiResponse.json(200, entries.document(written)).with("ETag", Preconditions.tag(written));
-        return spread(written, spreading, answer);
+        ApiResponse response = ApiResponse.json(200, entries.document(written)).with("ETag", Preconditions.tag(written));
+        return awaitCopies(written, replication, response);
     }
 
     ApiResponse delete(ApiRequest request) throws ApiException {
-        Spreading spreading = Spreading.of(request);
+        Replication replication = Replication.of(request);
         Entry deleted =
                 entries.delete(keys.written(request), request.scope(), Preconditions.of(request), request.creation());
-        return spread(deleted, spreading, ApiResponse.json(200, EntryDocument.of(deleted)));
+        return awaitCopies(deleted, replication, ApiResponse.json(200, EntryDocument.of(deleted)));
     }
 
-    /** Answers when enough agents hold what was written. If they do not in time, it is written all the same. */
-    private ApiResponse spread(Entry written, Spreading spreading, ApiResponse answer) {
+    /** Waits for the requested copies. A timeout fails the request but does not undo the write. */
+    private ApiResponse awaitCopies(Entry written, Replication replication, ApiResponse response) {
         try {
-            entries.spread(written, spreading.copies, spreading.within);
-            return answer.wrote(written);
+            entries.spread(written, replication.copies, replication.within);
+            return response.wrote(written);
         } catch (ApiException e) {
             return ApiResponse.problem(e.problem()).wrote(written);
         }
     }
 
-    /** The number of agents that must hold the entry before the answer, and the time that this may take. */
-    private record Spreading(int copies, Duration within) {
-        static Spreading of(ApiRequest request) throws ApiException {
+    /** The number of agents that must have the entry before the response, and the timeout. */
+    private record Replication(int copies, Duration within) {
+        static Replication of(ApiRequest request) throws ApiException {
             int copies = request.number(Parameter.COPIES);
             if (copies > 1 && request.scope() == Scope.AGENT) {
-                throw new ApiException(Problem.badRequest("keys of scope agent have one copy"));
+                throw new ApiException(Problem.badRequest("keys of scope agent are not replicated, so copies must be 1"));
             }
-            return new Spreading(copies, request.duration(Parameter.WITHIN));
+            return new Replication(copies, request.duration(Parameter.WITHIN));
         }
     }
 }

@@ -41,22 +41,22 @@ import org.jspecify.annotations.Nullable;
 public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implements Feature {
     @Override
     public List<Route> routes() {
-        return Stream.of(ofEntries(), new BatchRequests(node, entries, keys).routes(), ofProofs())
+        return Stream.of(entryRoutes(), new BatchRequests(node, entries, keys).routes(), proofRoutes())
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private List<Route> ofEntries() {
+    private List<Route> entryRoutes() {
         EntryRequests keyed = new EntryRequests(node, entries, keys);
         return List.of(
                 Route.get("/v1/entries", this::list)
                         .does(
-                                "Lists entries in the order of their keys. Those that agents write by themselves are shown only for a `prefix` or `writers`.")
+                                "Lists entries in key order. The agents' internal entries are included only with `prefix` or `writers`.")
                         .takes(SCOPE, WRITERS, PREFIX, LIMIT, AFTER)
                         .tells(EntriesDocument.class)
                         .refuses(NOT_FOUND),
                 Route.get("/v1/entries/{key}", keyed::read)
-                        .does("Reads an entry, or its value alone for `Accept: application/octet-stream`.")
+                        .does("Reads an entry, or only its value with `Accept: application/octet-stream`.")
                         .takes(SCOPE, WRITERS, IF_MATCH, IF_NONE_MATCH)
                         .tells(EntryDocument.class)
                         .tells(200, "application/octet-stream", null)
@@ -77,15 +77,15 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
                         .refuses(NOT_FOUND, KEY_OWNER, RESERVED));
     }
 
-    private List<Route> ofProofs() {
+    private List<Route> proofRoutes() {
         return List.of(
                 Route.get("/v1/proofs/{key}", this::proof)
-                        .does("Proves what is under a key, or that nothing is.")
+                        .does("Proves the value of a key, or its absence.")
                         .takes(SCOPE, WRITERS, UNDER)
                         .tells(ProofDocument.class)
                         .refuses(KEY_SIZE, NOT_FOUND),
                 Route.get("/v1/convergence/{key}", this::convergence)
-                        .does("Estimates how far the swarm agrees on an entry.")
+                        .does("Estimates how far an entry has spread.")
                         .takes(SCOPE, WRITERS)
                         .tells(ConvergenceDocument.class)
                         .refuses(KEY_SIZE, NOT_FOUND, NOT_RUNNING));
@@ -101,7 +101,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
         try {
             return after == null ? null : HexFormat.of().parseHex(after);
         } catch (IllegalArgumentException e) {
-            throw new ApiException(Problem.badRequest("after must be the \"next\" of the page before"));
+            throw new ApiException(Problem.badRequest("after must be the \"next\" value of the previous page"));
         }
     }
 
@@ -109,7 +109,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
         return ApiResponse.json(200, entries.proof(keys.read(request), request.scope(), under(request)));
     }
 
-    /** Returns the root that the proof leads to: that of the agent's state, or the one that all groups share. */
+    /** Maps the {@code under} parameter to a root: this agent's state root, or the one that all groups share. */
     private static Scope under(ApiRequest request) throws ApiException {
         return request.choice(UNDER).equals("swarm") ? Scope.SWARM : Scope.GROUP;
     }

@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the whole identities of agents, of which members tell each other only the ids. An entry has that of its writer in its
- * seal. A member that has written nothing is asked.
+ * Resolves an agent's id, which is all that membership gossip carries, to its full identity. The identity comes from
+ * the seal of an entry that the agent wrote or, failing that, from the agent itself.
  */
 final class Identities {
     private static final int KNOWN_MAX = 10_000;
-    private static final int PATIENCE_SECONDS = 3;
+    private static final int TIMEOUT_SECONDS = 3;
 
     private final Node node;
     private final Cache<Long, Writer> known =
@@ -28,7 +28,7 @@ final class Identities {
         this.node = node;
     }
 
-    /** Returns the agent with an id; null if nothing tells more of it. */
+    /** Returns the identity for an id, or null if it cannot be resolved. */
     @Nullable
     Writer find(long id) {
         if (id == node.writer().id()) {
@@ -37,7 +37,7 @@ final class Identities {
         Writer found = known.getIfPresent(id);
         if (found == null) {
             Writer written = search(id);
-            found = written == null ? ask(id) : written;
+            found = written == null ? request(id) : written;
             if (found != null) {
                 known.put(id, found);
             }
@@ -56,18 +56,18 @@ final class Identities {
         return null;
     }
 
-    private @Nullable Writer ask(long id) {
+    private @Nullable Writer request(long id) {
         Member member = node.view().roster().find(id);
         if (member == null || !member.status().live()) {
             return null;
         }
         return node.writer(id)
                 .exceptionally(stopped -> null)
-                .completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 
-    /** Returns the writer of an entry. Without a seal, only a key of its own tells more than its id. */
+    /** Returns the writer of an entry, or null. Without a seal, only a single-writer key reveals the identity. */
     private static @Nullable Writer writer(Entry entry, Hasher hasher) {
         Writer sealer = OwnerKey.sealerOf(entry, hasher);
         if (sealer != null) {

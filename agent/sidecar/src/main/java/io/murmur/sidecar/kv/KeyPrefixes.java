@@ -3,7 +3,7 @@ package io.murmur.sidecar.kv;
 import java.util.Arrays;
 import java.util.List;
 
-/** How the keys begin that a reader wants. Without any prefix, it wants all. */
+/** The key prefixes that a request selects. An empty list selects every key. */
 public final class KeyPrefixes {
     private final List<byte[]> all;
 
@@ -11,7 +11,7 @@ public final class KeyPrefixes {
         this.all = List.copyOf(all);
     }
 
-    /** Returns whether a key begins in one of these ways. */
+    /** Returns whether a key is selected. */
     public boolean begin(byte[] key) {
         for (byte[] prefix : all) {
             if (key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length)) {
@@ -21,7 +21,7 @@ public final class KeyPrefixes {
         return all.isEmpty();
     }
 
-    /** Returns whether every key is wanted. */
+    /** Returns whether the request gave no prefix other than the empty one. */
     public boolean areOpen() {
         return all.stream().allMatch(prefix -> prefix.length == 0);
     }

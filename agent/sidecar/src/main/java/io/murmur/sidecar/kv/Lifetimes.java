@@ -9,7 +9,7 @@ import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.node.Node;
 import org.jspecify.annotations.Nullable;
 
-/** Reads when an entry is to end. */
+/** Parses the expiry settings of a write. */
 final class Lifetimes {
     private static final String OWNER = "owner";
 
@@ -20,21 +20,21 @@ final class Lifetimes {
     }
 
     /**
-     * Returns a lifetime.
+     * Validates and combines the settings.
      *
-     * @param ttl how long the entry stays; null if no time is set
-     * @param lifetime {@code owner} if it ends with the agent that writes it
+     * @param ttl the time to live; null for none
+     * @param lifetime {@code owner} if the entry expires when its writer dies or leaves
      */
     static Lifetime of(@Nullable String ttl, String lifetime, Scope scope, Node node) throws ApiException {
-        Lifetime wanted =
+        Lifetime parsed =
                 new Lifetime(ttl == null ? 0 : Parameter.TTL.parseDuration(ttl).toMillis(), lifetime.equals(OWNER));
-        if (wanted.ends() && scope == Scope.AGENT) {
-            throw new ApiException(Problem.badRequest("keys of scope agent do not end by themselves"));
+        if (parsed.ends() && scope == Scope.AGENT) {
+            throw new ApiException(Problem.badRequest("keys of scope agent cannot expire"));
         }
-        if (wanted.asOwner() && scope == Scope.SWARM && node.view().tree() != null) {
+        if (parsed.asOwner() && scope == Scope.SWARM && node.view().tree() != null) {
             throw new ApiException(Problem.badRequest(
                     "agents know only the members of their group, so lifetime=owner needs scope=group here"));
         }
-        return wanted;
+        return parsed;
     }
 }

@@ -15,20 +15,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The conditions {@code If-Match} and {@code If-None-Match} of a request (RFC 9110, section 13). The entity tag of an entry is
- * its version.
+ * The {@code If-Match} and {@code If-None-Match} conditions of a request (RFC 9110, section 13). An entry's entity tag
+ * is its version.
  *
- * @param match the entry must have one of these tags; null if the request does not say
- * @param noneMatch the entry must have none of these tags; null if the request does not say
+ * @param match the entry must have one of these tags; null if the header is absent
+ * @param noneMatch the entry must have none of these tags; null if the header is absent
  */
 record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements Condition {
-    /** One entity tag: whether it is a weak one, what is in its quotes, and what comes behind it. */
+    /** One entity tag. The groups are the weak marker, the quoted text and the separator. */
     private static final Pattern TAG = Pattern.compile("\\s*(W/)?\"([\\x21\\x23-\\x7E\\x80-\\xFF]*)\"\\s*(,\\s*|$)");
 
     /**
-     * Some entity tags.
+     * A list of entity tags.
      *
-     * @param any whether every entry is meant
+     * @param any whether the header is {@code *}
      */
     record Tags(boolean any, List<Tag> tags) {
         boolean include(@Nullable Entry entry, boolean weakly) {
@@ -63,7 +63,7 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements 
         }
         if (tags.isEmpty() || at < text.length()) {
             throw new ApiException(
-                    Problem.badRequest(name + " must be * or versions in quotes, with commas between them"));
+                    Problem.badRequest(name + " must be * or a comma-separated list of quoted versions"));
         }
         return new Tags(false, tags);
     }
@@ -87,7 +87,7 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements 
         return match == null || match.include(held, false);
     }
 
-    /** Returns whether the client has this version already. Throws if it wants another version. */
+    /** Returns whether the client already has this version. Throws if {@code If-Match} fails. */
     boolean isKnown(Entry held) throws ApiException {
         if (!matches(held)) {
             throw new ApiException(unmet(held));

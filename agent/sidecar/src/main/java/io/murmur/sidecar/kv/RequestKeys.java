@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the key that a request is about. It is what the path says, unless the request names the only writers of the key: then
- * the path has a name, and the key consists of both.
+ * Derives the key of a request. It is the path parameter, unless the request specifies {@code writers}: then the key
+ * combines the writers with the name in the path.
  */
 public final class RequestKeys {
     private static final String SELF = "self";
@@ -47,22 +47,22 @@ public final class RequestKeys {
         }
         byte[] key = OwnedName.of(writers(writers), name).key();
         if (name.length == 0 || key.length > keyBytesMax) {
-            int room = keyBytesMax - (key.length - name.length);
+            int nameBytesMax = keyBytesMax - (key.length - name.length);
             throw new ApiException(Problem.of(
                     ProblemKind.KEY_SIZE,
-                    room < 1
-                            ? "limits.key leaves no room for a name beside so many writers"
-                            : "beside these writers, names have 1 to " + room + " bytes"));
+                    nameBytesMax < 1
+                            ? "with this many writers, limits.key leaves no space for a name"
+                            : "with these writers, a name must have 1 to " + nameBytesMax + " bytes"));
         }
         return key;
     }
 
-    /** Returns the key that a request writes. Throws if it is for what the agent writes by itself. */
+    /** Returns the key that a request writes. Throws if the name is reserved for the agent's internal entries. */
     byte[] written(ApiRequest request) throws ApiException {
         return written(request.key(), request.text(Parameter.WRITERS));
     }
 
-    /** Returns the key of a name and its writers in the same way. */
+    /** Returns the key for a name and its writers. Throws if the name is reserved. */
     byte[] written(byte[] name, @Nullable String writers) throws ApiException {
         byte[] key = of(name, writers);
         OwnedName owned = OwnedName.read(key);
@@ -73,15 +73,15 @@ public final class RequestKeys {
         return key;
     }
 
-    /** Returns how the keys begin that a request selects. */
+    /** Returns the key prefixes that a request selects. */
     public KeyPrefixes prefixes(ApiRequest request) throws ApiException {
         List<String> texts = request.all(Parameter.PREFIX);
         String writers = request.text(Parameter.WRITERS);
         Set<Writer> owners = writers == null ? Set.of() : writers(writers);
         List<byte[]> prefixes = new ArrayList<>();
         for (String text : texts.isEmpty() && writers != null ? List.of("") : texts) {
-            byte[] begins = text.getBytes(StandardCharsets.UTF_8);
-            prefixes.add(writers == null ? begins : OwnedName.of(owners, begins).key());
+            byte[] prefix = text.getBytes(StandardCharsets.UTF_8);
+            prefixes.add(writers == null ? prefix : OwnedName.of(owners, prefix).key());
         }
         return new KeyPrefixes(prefixes);
     }
@@ -89,7 +89,7 @@ public final class RequestKeys {
     private Set<Writer> writers(String text) throws ApiException {
         String[] names = text.split(",", -1);
         if (names.length > OwnedName.WRITERS_MAX) {
-            throw new ApiException(Problem.badRequest("a key has up to " + OwnedName.WRITERS_MAX + " writers"));
+            throw new ApiException(Problem.badRequest("a key can have up to " + OwnedName.WRITERS_MAX + " writers"));
         }
         Set<Writer> writers = new TreeSet<>();
         for (String name : names) {
@@ -111,7 +111,7 @@ public final class RequestKeys {
             throw new ApiException(
                     Problem.notFound(
                             name
-                                    + " does not answer, and has written nothing here; name its identity, as `murmur version` shows it there"));
+                                    + " does not respond and has no entry here; use the identity that `murmur version` shows on that agent"));
         }
         return writer;
     }
@@ -119,7 +119,7 @@ public final class RequestKeys {
     private long id(String name) throws ApiException {
         if (name.isEmpty()) {
             throw new ApiException(
-                    Problem.badRequest("writers must be names or ids of agents with commas between, or self"));
+                    Problem.badRequest("writers must be comma-separated names or ids of agents, or self"));
         }
         List<Member> found = new ArrayList<>();
         node.view().roster().forEach(member -> {
@@ -128,14 +128,14 @@ public final class RequestKeys {
             }
         });
         if (found.isEmpty()) {
-            throw new ApiException(Problem.notFound("this agent knows no member that is called " + name
-                    + "; name one of another group of the tree by its id"));
+            throw new ApiException(Problem.notFound("this agent knows no member named " + name
+                    + "; use the id of an agent in another group"));
         }
         if (found.size() > 1) {
             List<String> ids =
                     found.stream().map(member -> Documents.hex(member.id())).toList();
             throw new ApiException(Problem.badRequest(
-                    "several members are called " + name + "; say which one: " + String.join(", ", ids)));
+                    "several members are named " + name + "; use one of these ids: " + String.join(", ", ids)));
         }
         return found.getFirst().id();
     }

@@ -1,4 +1,4 @@
-/** Gossiped keys: reads, writes, batches, lists and proofs. */
+/** The API for gossiped keys: reads, writes, batches, lists and proofs. */
 @NullMarked
 package io.murmur.sidecar.kv;
 

@@ -17,7 +17,7 @@ import io.murmur.sidecar.node.View;
 import io.murmur.sidecar.swarm.TreeDocuments.CountDocument;
 import org.jspecify.annotations.Nullable;
 
-/** Answers how many agents there are. A call may take a while and belongs on a virtual thread. */
+/** Counts the agents in the swarm. Calls may block, so run them on a virtual thread. */
 public final class Counts {
     private final Node node;
     private final Entries entries;
@@ -30,7 +30,7 @@ public final class Counts {
     /**
      * Counts the swarm.
      *
-     * @param key of an entry of the whole swarm, to count its holders as well; or null
+     * @param key a swarm-scoped key whose holders are counted too; null for none
      */
     public CountDocument count(byte @Nullable [] key) throws ApiException {
         if (key != null) {
@@ -41,10 +41,10 @@ public final class Counts {
             case Counted.Flat _ -> flat(key);
             case Counted.Unanswered _ ->
                 throw new ApiException(Problem.of(
-                        ProblemKind.UNCOUNTED, "no leader that knows how many we are; try again a little later"));
+                        ProblemKind.UNCOUNTED, "no leader responded with a count; retry later"));
             case Counted.Busy _ ->
                 throw new ApiException(Problem.of(
-                        ProblemKind.BUSY, "earlier questions wait for their answer; try again a little later"));
+                        ProblemKind.BUSY, "earlier counts are still pending; retry later"));
         };
     }
 
@@ -90,7 +90,7 @@ public final class Counts {
         return view.state().root(Scope.SWARM, new Hasher()).prefix();
     }
 
-    /** Returns the share of the live agents that hold the root. */
+    /** Returns the share of live agents that have the summary's root. */
     static double share(Summary summary) {
         return summary.live() == 0 ? 0 : (double) summary.holders() / summary.live();
     }

@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON documents about members. */
+/** The JSON documents of members. */
 public final class MemberDocuments {
     private MemberDocuments() {}
 
     /**
-     * An agent of the swarm, as this agent knows it.
+     * A member of the swarm, as this agent sees it.
      *
      * @param id 16 hexadecimal digits
-     * @param name chosen by its operator; two agents may have the same name
-     * @param zone where the agent is, such as {@code eu-west/1a}; empty if it does not say
-     * @param address for the datagrams of other agents
+     * @param name chosen by its operator; not necessarily unique
+     * @param zone its location, such as {@code eu-west/1a}; empty if not configured
+     * @param address its gossip address
      * @param status {@code alive}, {@code suspect}, {@code dead} or {@code left}
-     * @param incarnation grows when the agent restarts or refutes a suspicion
-     * @param self whether it is the agent that answers
-     * @param tags what else its operator says of it, by name; absent if there is nothing, and in watches
+     * @param incarnation increases when the agent restarts or refutes a suspicion
+     * @param self whether it is the responding agent
+     * @param tags its tags, by name; absent if it has none, and in watches
      */
     public record MemberDocument(
             String id,
@@ -53,10 +53,10 @@ public final class MemberDocuments {
     }
 
     /**
-     * The agents that this one knows.
+     * The members that this agent knows.
      *
-     * @param members all of them, this one included
-     * @param live how many are alive or suspect
+     * @param members all of them, including this agent
+     * @param live the number that are alive or suspect
      */
     public record MembersDocument(List<MemberDocument> members, int live) {}
 }

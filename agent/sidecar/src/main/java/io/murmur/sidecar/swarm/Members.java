@@ -18,7 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lists members, and takes dead ones out of service. */
+/** Lists members and forgets dead ones. */
 final class Members {
     private static final int ID_DIGITS = 16;
 
@@ -28,7 +28,7 @@ final class Members {
         this.node = node;
     }
 
-    /** Lists the members whose tags fulfil all conditions. */
+    /** Lists the members whose tags match all conditions. */
     MembersDocument list(Services services, List<Where> where) {
         List<Member> found = new ArrayList<>();
         node.view().roster().forEach(member -> {
@@ -45,9 +45,9 @@ final class Members {
     }
 
     /**
-     * Makes the whole swarm count a dead member as one that left.
+     * Marks a dead member as left throughout the swarm.
      *
-     * @param id in hexadecimal, as the list of members shows it
+     * @param id in hexadecimal, as in the member list
      */
     MemberDocument forget(String id) throws ApiException {
         Member member = find(id);

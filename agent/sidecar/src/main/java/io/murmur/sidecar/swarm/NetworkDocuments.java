@@ -3,20 +3,21 @@ package io.murmur.sidecar.swarm;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The documents about the network around an agent. Their comments are descriptions as well, as in {@code Documents}. */
+/** The JSON documents of an agent's network observations. */
 public final class NetworkDocuments {
     private NetworkDocuments() {}
 
     /**
-     * What an agent sees of its network, and its settings of the protocol. {@code murmur sim --like} simulates such a swarm.
+     * An agent's network observations and protocol settings. {@code murmur sim --like} simulates such a swarm.
      *
-     * @param members how many live agents it knows, itself included
-     * @param zone of the agent itself; empty if it does not say
-     * @param zones of the agents that it knows
-     * @param exchanges how many of its last exchanges with other agents were looked at
-     * @param loss the share of datagrams lost, as far as unanswered exchanges tell; absent before the first exchange
-     * @param writesPerSecond of all agents that it heard of in the last minute
-     * @param settings the settings of the protocol that differ from the defaults
+     * @param members the number of live agents that it knows, including itself
+     * @param zone its own zone; empty if not configured
+     * @param zones the zones of the agents that it knows
+     * @param exchanges the number of recent gossip exchanges sampled
+     * @param loss the share of datagrams lost, estimated from exchanges without a response; absent before the first
+     *     exchange
+     * @param writesPerSecond the rate of writes by all agents that it observed in the last minute
+     * @param settings the protocol settings that differ from the defaults
      */
     public record NetworkDocument(
             int members,
@@ -31,18 +32,18 @@ public final class NetworkDocuments {
      * A setting of an agent.
      *
      * @param path such as {@code gossip.fanout}
-     * @param value in the form of a configuration
+     * @param value as written in a configuration file
      */
     public record SettingDocument(String path, String value) {}
 
     /**
-     * Agents of one zone.
+     * The agents in one zone.
      *
-     * @param zone their location; empty if they do not say
-     * @param members how many of them are alive
-     * @param roundTrips how many answers of them were timed
-     * @param medianMillis the median time from a question to its answer; absent without answers
-     * @param p99Millis the time that 99 % of the answers did not exceed; absent without answers
+     * @param zone their location; empty if not configured
+     * @param members the number of live agents
+     * @param roundTrips the number of round trips measured
+     * @param medianMillis the median round-trip time; absent without measurements
+     * @param p99Millis the 99th percentile of the round-trip time; absent without measurements
      */
     public record ZoneDocument(
             String zone,

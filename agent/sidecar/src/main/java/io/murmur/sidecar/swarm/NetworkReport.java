@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Sums up what an agent has seen of its network. */
+/** Summarises an agent's network observations. */
 record NetworkReport(Node node) {
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -59,7 +59,7 @@ record NetworkReport(Node node) {
         return sorted.isEmpty() ? null : sorted.get((int) Math.ceil(share * sorted.size()) - 1);
     }
 
-    /** An exchange is answered if neither the question nor the answer is lost. */
+    /** An exchange succeeds only if both the request and the response arrive, hence the square root. */
     private static @Nullable Double loss(int answered, int exchanges) {
         return exchanges == 0 ? null : 1 - Math.sqrt((double) answered / exchanges);
     }

@@ -7,14 +7,14 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.PatternWatch;
 import java.util.List;
 
-/** The documents about what a swarm does as a whole. Their comments are descriptions as well, as in {@link Documents}. */
+/** The JSON documents of swarm-wide patterns. */
 public final class PatternDocuments {
     private PatternDocuments() {}
 
     /**
-     * What the agents of a swarm do together, as this agent sees it.
+     * The collective behaviour that this agent observes.
      *
-     * @param patterns those that last; a pattern ends when it has not been seen for a minute
+     * @param patterns the active patterns; one is dropped when it has not been observed for a minute
      */
     public record PatternsDocument(List<PatternDocument> patterns) {
         static PatternsDocument of(Node node) {
@@ -25,15 +25,15 @@ public final class PatternDocuments {
     }
 
     /**
-     * Something that agents do together.
+     * A behaviour that several agents show together.
      *
      * @param kind lockstep, cascade, convergence, split, anomaly or herding
-     * @param subject the name of the agents' keys that it is about; empty if it is about none
-     * @param agents how many take part
+     * @param subject the name of the agents' keys that it concerns; empty if there is none
+     * @param agents the number of agents involved
      * @param example the id of one of them
-     * @param name of that one; empty if this agent does not know it
-     * @param since when this agent first saw it
-     * @param text the same in words
+     * @param name the name of that agent; empty if unknown
+     * @param since when this agent first observed it
+     * @param text a human-readable description
      */
     public record PatternDocument(
             String kind, String subject, int agents, String example, String name, String since, String text) {

@@ -34,65 +34,65 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The routes about the swarm itself: its size, members, network, patterns and leaders. */
+/** The routes for the swarm's size, members, network, patterns and leaders. */
 public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services services) implements Feature {
     @Override
     public List<Route> routes() {
-        return Stream.of(ofCounts(), ofMembers(), ofLeaders(new Trees(node)))
+        return Stream.of(countRoutes(), memberRoutes(), leaderRoutes(new Trees(node)))
                 .flatMap(List::stream)
                 .toList();
     }
 
-    private List<Route> ofCounts() {
+    private List<Route> countRoutes() {
         return List.of(
                 Route.get("/v1/count", request -> ApiResponse.json(200, counts.count(null)))
-                        .does("Counts the agents of the swarm.")
+                        .does("Counts the agents in the swarm.")
                         .tells(CountDocument.class)
                         .refuses(UNCOUNTED, BUSY, NOT_RUNNING),
                 Route.get("/v1/count/{key}", request -> ApiResponse.json(200, counts.count(keys.read(request))))
-                        .does("Counts the agents of the swarm, and those of them that hold an entry.")
+                        .does("Counts the agents in the swarm, and those that have an entry.")
                         .takes(WRITERS)
                         .tells(CountDocument.class)
                         .refuses(KEY_SIZE, NOT_FOUND, UNCOUNTED, BUSY, NOT_RUNNING));
     }
 
-    private List<Route> ofMembers() {
+    private List<Route> memberRoutes() {
         return List.of(
                 Route.get(
                                 "/v1/members",
                                 request -> ApiResponse.json(
                                         200, new Members(node).list(services, TagRoutes.where(request))))
-                        .does("Lists the agents that this one knows.")
+                        .does("Lists the members that this agent knows.")
                         .takes(TagRoutes.WHERE)
                         .tells(MembersDocument.class),
                 Route.get("/v1/network", request -> ApiResponse.json(200, new NetworkReport(node).now()))
-                        .does("Shows what this agent sees of its network, and its settings of the protocol.")
+                        .does("Returns this agent's network observations and protocol settings.")
                         .tells(NetworkDocument.class),
                 Route.get("/v1/patterns", request -> ApiResponse.json(200, PatternsDocument.of(node)))
-                        .does("Shows what the agents of the swarm do together.")
+                        .does("Lists the patterns of collective behaviour in the swarm.")
                         .tells(PatternsDocument.class),
                 Route.delete("/v1/members/{id}", this::forget)
                         .needs(AccessRole.ADMIN)
-                        .does("Takes a dead member out of service.")
+                        .does("Forgets a dead member, which then counts as left.")
                         .tells(MemberDocument.class)
                         .refuses(NOT_FOUND, NOT_DEAD, IDENTITY, NOT_RUNNING));
     }
 
-    private List<Route> ofLeaders(Trees trees) {
+    private List<Route> leaderRoutes(Trees trees) {
         return List.of(
                 Route.get("/v1/tree", request -> ApiResponse.json(200, trees.tree()))
-                        .does("Shows the groups that this agent is in or below.")
+                        .does("Returns this agent's group and the groups above it.")
                         .tells(TreeDocument.class)
                         .refuses(FLAT),
                 Route.get("/v1/leader", request -> ApiResponse.json(200, trees.leader()))
-                        .does("Shows the leader of this agent's group.")
+                        .does("Returns the leader of this agent's group.")
                         .tells(LeaderDocument.class)
                         .refuses(FLAT),
                 Route.get("/v1/leader/watch", request -> watchLeader(trees))
-                        .does("Follows the leader of this agent's group, as server-sent events.")
+                        .does("Watches the leader of this agent's group, as server-sent events.")
                         .tells(new Event(
                                 "leader",
-                                "The leader, its term, or whether it may act. The first event comes at once.",
+                                "The leader, its term or this agent's right to act changed. The first event is sent immediately.",
                                 LeaderDocument.class))
                         .refuses(FLAT, WATCHERS));
     }

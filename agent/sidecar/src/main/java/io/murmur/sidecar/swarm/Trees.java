@@ -27,7 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Answers questions about the tree of groups. */
+/** Builds the documents of the tree of groups and its leaders. */
 final class Trees {
     private final Node node;
 
@@ -37,7 +37,7 @@ final class Trees {
 
     private static ApiException flat() {
         return new ApiException(
-                Problem.of(ProblemKind.FLAT, "its topology is flat; see swarm.topology of the configuration"));
+                Problem.of(ProblemKind.FLAT, "swarm.topology is flat"));
     }
 
     LeaderDocument leader() throws ApiException {
@@ -89,11 +89,11 @@ final class Trees {
         List<GroupDocument> groups = new ArrayList<>();
         int height = Math.max(tree.tree().chain().size(), tree.memberships().size());
         for (int level = 0; level < height; level++) {
-            TreeView.GroupView seat =
+            TreeView.GroupView membership =
                     level < tree.memberships().size() ? tree.memberships().get(level) : null;
             Descriptor group = tree.tree().unit(level);
-            if (seat != null) {
-                groups.add(joined(seat, group != null && group.group() == seat.group() ? group : null));
+            if (membership != null) {
+                groups.add(joined(membership, group != null && group.group() == membership.group() ? group : null));
             } else if (group != null) {
                 groups.add(above(group));
             }
@@ -101,26 +101,26 @@ final class Trees {
         return new TreeDocument(document(node.self().id(), null), groups, tree.reach(), tree.cutOff());
     }
 
-    /** Describes a group that the agent is a member of. */
-    private GroupDocument joined(TreeView.GroupView seat, @Nullable Descriptor group) {
-        boolean acts = seat.acts(node.nowNanos());
-        boolean leads = seat.state() == ElectionState.LEADER;
+    /** Describes a group that this agent is a member of. */
+    private GroupDocument joined(TreeView.GroupView membership, @Nullable Descriptor group) {
+        boolean acts = membership.acts(node.nowNanos());
+        boolean leads = membership.state() == ElectionState.LEADER;
         return new GroupDocument(
-                seat.level(),
-                Documents.hex(seat.group()),
+                membership.level(),
+                Documents.hex(membership.group()),
                 group == null ? "" : group.zone().label(),
-                seat.term(),
-                seat.leader() == 0 ? null : document(seat.leader(), group),
-                Documents.lower(seat.state()),
+                membership.term(),
+                membership.leader() == 0 ? null : document(membership.leader(), group),
+                Documents.lower(membership.state()),
                 acts,
-                acts ? node.wallMillis(seat.actsUntilNanos()) : null,
-                seat.members(),
-                documents(seat.deputies(), group),
+                acts ? node.wallMillis(membership.actsUntilNanos()) : null,
+                membership.members(),
+                documents(membership.deputies(), group),
                 nodes(group),
-                leads ? summary(seat.summary()) : null);
+                leads ? summary(membership.summary()) : null);
     }
 
-    /** Describes a group above the agent that it is not a member of. */
+    /** Describes a higher group that this agent is not a member of. */
     private GroupDocument above(Descriptor group) {
         Contact leader = group.node(0);
         return new GroupDocument(
@@ -165,7 +165,7 @@ final class Trees {
         return documents;
     }
 
-    /** Describes an agent from the roster or, if it is of another group, from its group's descriptor. */
+    /** Describes an agent from the roster or, if it is in another group, from that group's descriptor. */
     private NodeDocument document(long id, @Nullable Descriptor group) {
         Member self = node.self();
         Roster roster = node.view().roster();

@@ -1,4 +1,4 @@
-/** Views of the swarm: members, counts, the tree, leaders and patterns. */
+/** The API for the swarm itself: members, counts, the tree, leaders and patterns. */
 @NullMarked
 package io.murmur.sidecar.swarm;
 

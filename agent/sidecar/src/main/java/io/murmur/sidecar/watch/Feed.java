@@ -13,29 +13,29 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest changes of the agent's entries and members, in their order. Each watch reads them at its own pace, so a slow one
- * does not hold up others. A watch that is too far behind is told so. A change is in the feed only after the agent's reads show
- * it, so a client that is told of it never reads an older value.
+ * A bounded, ordered history of changes to entries and members. Each watch reads at its own pace, so a slow one delays
+ * no other, and one that falls too far behind is notified. A change is published only once reads reflect it, so a
+ * client never reads a value older than an event it has received.
  */
 public final class Feed implements Observer {
     private final long epoch;
     private final @Nullable Change[] ring;
-    /** The places of keys that have ended. Their tombstones come later, and are no news. */
-    private final Set<Hash> ended = new LinkedHashSet<>();
+    /** The key hashes of expired entries. Their tombstones arrive later and are not reported again. */
+    private final Set<Hash> expiredKeys = new LinkedHashSet<>();
 
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final long bytesMax;
     private long bytes;
     private long oldest;
     private long next;
-    private long shown;
+    private long published;
 
     /**
-     * Begins empty.
+     * Creates an empty feed.
      *
-     * @param epoch marks positions of this run of the agent, so that positions of earlier runs are recognised
-     * @param historyMax the most changes that are kept
-     * @param bytesMax the most bytes of their entries, without the last one
+     * @param epoch identifies this run of the agent, so that positions from earlier runs are recognised
+     * @param historyMax the maximum number of changes retained
+     * @param bytesMax the maximum total size of their entries, not counting the newest
      */
     public Feed(long epoch, int historyMax, long bytesMax) {
         this.bytesMax = bytesMax;
@@ -44,97 +44,97 @@ public final class Feed implements Observer {
     }
 
     /**
-     * A changed entry or member, and its position.
+     * A change to an entry or a member, with its position in the feed.
      *
-     * @param ended whether the entry has ended by itself
+     * @param ended whether the entry expired
      */
     public record Change(
             long position, @Nullable Entry entry, @Nullable Member member, long delayNanos, boolean ended) {}
 
-    /** @param lost whether changes between the position asked for and these are forgotten */
+    /** @param lost whether changes between the requested position and these were evicted */
     record Slice(List<Change> changes, boolean lost) {}
 
     @Override
     public void event(Event event) {
         switch (event) {
-            case Event.EntryWritten written -> changed(written.entry(), 0);
-            case Event.EntryApplied applied -> changed(applied.entry(), applied.delayNanos());
-            case Event.EntryReturned returned -> changed(returned.entry(), 0);
-            case Event.EntryEnded over -> ended(over.entry());
+            case Event.EntryWritten written -> onChanged(written.entry(), 0);
+            case Event.EntryApplied applied -> onChanged(applied.entry(), applied.delayNanos());
+            case Event.EntryReturned returned -> onChanged(returned.entry(), 0);
+            case Event.EntryEnded expired -> onExpired(expired.entry());
             case Event.MemberChanged changed -> append(null, changed.member(), 0, false);
             default -> {}
         }
     }
 
-    private synchronized void changed(Entry entry, long delayNanos) {
-        boolean known = ended.remove(entry.key());
-        if (!known || !entry.isTombstone()) {
+    private synchronized void onChanged(Entry entry, long delayNanos) {
+        boolean wasExpired = expiredKeys.remove(entry.key());
+        if (!wasExpired || !entry.isTombstone()) {
             append(entry, null, delayNanos, false);
         }
     }
 
-    private synchronized void ended(Entry entry) {
-        for (long at = Math.max(shown, oldest); at < next; at++) {
+    private synchronized void onExpired(Entry entry) {
+        for (long at = Math.max(published, oldest); at < next; at++) {
             Change change = ring[(int) (at % ring.length)];
             if (change != null && entry.equals(change.entry())) {
-                ring[(int) (at % ring.length)] = null; // it came when it was over already, so nobody has seen it
+                ring[(int) (at % ring.length)] = null; // it arrived already expired, so no reader saw it
                 bytes -= entry.heldLength();
             }
         }
-        if (ended.size() >= ring.length) {
-            ended.remove(ended.iterator().next());
+        if (expiredKeys.size() >= ring.length) {
+            expiredKeys.remove(expiredKeys.iterator().next());
         }
-        ended.add(entry.key());
+        expiredKeys.add(entry.key());
         append(entry, null, 0, true);
     }
 
-    private synchronized void append(@Nullable Entry entry, @Nullable Member member, long delayNanos, boolean over) {
+    private synchronized void append(@Nullable Entry entry, @Nullable Member member, long delayNanos, boolean expired) {
         while (next - oldest >= ring.length || (oldest < next && bytes > bytesMax)) {
-            forgetOldest();
+            evictOldest();
         }
-        ring[(int) (next % ring.length)] = new Change(next, entry, member, delayNanos, over);
+        ring[(int) (next % ring.length)] = new Change(next, entry, member, delayNanos, expired);
         bytes += entry == null ? 0 : entry.heldLength();
         next++;
     }
 
-    private void forgetOldest() {
-        int place = (int) (oldest++ % ring.length);
-        Change change = ring[place];
-        ring[place] = null;
+    private void evictOldest() {
+        int slot = (int) (oldest++ % ring.length);
+        Change change = ring[slot];
+        ring[slot] = null;
         bytes -= change == null || change.entry() == null ? 0 : change.entry().heldLength();
     }
 
     @Override
     public void shown() {
         synchronized (this) {
-            if (shown == next) {
+            if (published == next) {
                 return;
             }
-            shown = next;
+            published = next;
         }
         for (Runnable listener : listeners) {
             listener.run();
         }
     }
 
-    /** Returns the position of the next change. */
+    /** Returns the position of the next change to be published. */
     synchronized long position() {
-        return shown;
+        return published;
     }
 
-    /** Returns up to {@code max} changes from a position on. */
+    /** Returns up to {@code max} changes, starting at a position. */
     synchronized Slice from(long position, int max) {
         List<Change> changes = new ArrayList<>();
-        for (long at = Math.max(position, oldest); at < shown && changes.size() < max; at++) {
+        for (long at = Math.max(position, oldest); at < published && changes.size() < max; at++) {
             Change change = ring[(int) (at % ring.length)];
             if (change != null) {
                 changes.add(change);
             }
         }
-        return new Slice(changes, position < Math.min(oldest, shown));
+        return new Slice(changes, position < Math.min(oldest, published));
     }
 
-    /** Adds a listener that is called after changes, on any thread. */
+    /** Adds a listener that runs after changes, on any thread. */
     void listen(Runnable listener) {
         listeners.add(listener);
     }
@@ -148,7 +148,7 @@ public final class Feed implements Observer {
         return Long.toHexString(epoch) + "-" + position;
     }
 
-    /** Returns the position after an event id. Returns -1 if the id is not from this run of the agent. */
+    /** Returns the position after an event id, or -1 if the id is not from this run of the agent. */
     long after(String id) {
         int dash = id.indexOf('-');
         if (dash < 0 || !id.substring(0, dash).equals(Long.toHexString(epoch))) {

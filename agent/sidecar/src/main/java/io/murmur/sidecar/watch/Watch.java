@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends changes to one client as server-sent events. It sends as much as the connection takes, and later catches up from the
- * feed's history. If the history is too short for that, it sends {@code reset}, and the client should read everything again.
- * Belongs to the connection's loop.
+ * Streams changes to one client as server-sent events. Writes while the connection is writable, and later catches up from the
+ * feed's history. If the history is too short, sends {@code reset}, after which the client should read the current state again.
+ * Runs on the connection's event loop.
  */
 public final class Watch implements ChangeStream {
     private static final int SLICE = 128;
@@ -28,23 +28,24 @@ public final class Watch implements ChangeStream {
     private final EventStream stream;
     private final Feed feed;
     private final String name;
-    private final Selection wanted;
+    private final Selection selection;
     private long position;
 
-    /** Says what a client is told. */
+    /** Selects and describes the changes that a client receives. */
     @FunctionalInterface
     public interface Selection {
-        /** Returns the document about a change. Null if the client does not want it. */
+        /** Returns the document for a change, or null to skip it. */
         @Nullable
         Object document(Feed.Change change);
     }
 
     /**
-     * Selects changes: entries of a scope whose keys begin in some way, members, or both. Without a prefix, nobody wants the
-     * notes of agents about keys that end.
+     * Selects entries by scope and prefix, members, or both. The agents' expiry notes are always hidden unless a prefix
+     * selects them.
      *
-     * @param internal whether the agents' own entries are wanted even without a prefix
-     * @param ends tells when entries end
+     * @param scope null to select no entries
+     * @param internal whether to include the agents' internal entries even without a prefix
+     * @param ends supplies the expiry times of entries
      */
     public record Wanted(
             @Nullable Scope scope,
@@ -54,20 +55,20 @@ public final class Watch implements ChangeStream {
             long self,
             Supplier<KeyEnds> ends)
             implements Selection {
-        private boolean wants(Feed.Change change) {
+        private boolean matches(Feed.Change change) {
             Entry entry = change.entry();
             if (entry == null) {
                 return members;
             }
             return entry.scope() == scope
                     && prefixes.begin(entry.keyBytes())
-                    && (change.ended() || !ends.get().hide(entry)) // it may have come after its end
+                    && (change.ended() || !ends.get().hide(entry)) // it may have arrived already expired
                     && !(prefixes.areOpen() && (EndNote.is(entry) || (!internal && Entries.isReserved(entry))));
         }
 
         @Override
         public @Nullable ChangeDocument document(Feed.Change change) {
-            if (!wants(change)) {
+            if (!matches(change)) {
                 return null;
             }
             Entry entry = change.entry();
@@ -86,15 +87,15 @@ public final class Watch implements ChangeStream {
         }
     }
 
-    /** @param name what the server-sent events are called */
-    public Watch(EventStream stream, Feed feed, String name, Selection wanted) {
+    /** @param name the name of the server-sent events */
+    public Watch(EventStream stream, Feed feed, String name, Selection selection) {
         this.stream = stream;
         this.feed = feed;
         this.name = name;
-        this.wanted = wanted;
+        this.selection = selection;
     }
 
-    /** Begins after the last event of an earlier watch. Begins with the next change if there was none, or if it is too old. */
+    /** Resumes after the event {@code lastId}. If that is null or too old, starts with the next change. */
     public void begin(@Nullable String lastId, long heartbeatNanos) {
         long resumed = lastId == null ? feed.position() : feed.after(lastId);
         position = resumed < 0 ? feed.position() : resumed;
@@ -111,7 +112,7 @@ public final class Watch implements ChangeStream {
     @Override
     public void drain() {
         if (!stream.takes()) {
-            return; // called again when the connection takes more; it may be in the middle of a write now
+            return; // called again once writable; a write may be in progress now
         }
         while (stream.takes()) {
             Feed.Slice slice = feed.from(position, SLICE);
@@ -125,7 +126,7 @@ public final class Watch implements ChangeStream {
             }
             for (Feed.Change change : slice.changes()) {
                 position = change.position() + 1;
-                Object document = wanted.document(change);
+                Object document = selection.document(change);
                 if (document != null) {
                     stream.say(name, feed.id(change.position()), Json.text(document));
                 }
@@ -138,6 +139,6 @@ public final class Watch implements ChangeStream {
         stream.say(
                 "reset",
                 feed.id(position - 1),
-                Json.text(new ResetDocument("the position asked for is no longer remembered")));
+                Json.text(new ResetDocument("the requested position is no longer in the history")));
     }
 }

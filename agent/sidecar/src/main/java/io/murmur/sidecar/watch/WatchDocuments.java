@@ -4,18 +4,18 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON documents about watches. */
+/** The JSON documents of watches. */
 public final class WatchDocuments {
     private WatchDocuments() {}
 
     /**
-     * A change of an entry or of a member.
+     * A change to an entry or a member.
      *
      * @param change {@code put}, {@code delete} or {@code member}
-     * @param entry the entry as it is now
-     * @param member the member as it is now
-     * @param delayMillis milliseconds from the writing of the entry to its arrival at this agent
-     * @param ended {@code true} if the key was not deleted but has ended by itself; absent otherwise
+     * @param entry the entry after the change
+     * @param member the member after the change
+     * @param delayMillis milliseconds from the write to its arrival at this agent
+     * @param ended {@code true} if the key expired rather than being deleted; absent otherwise
      */
     public record ChangeDocument(
             String change,
@@ -25,9 +25,9 @@ public final class WatchDocuments {
             @Nullable Boolean ended) {}
 
     /**
-     * Changes were missed.
+     * The watch missed changes.
      *
-     * @param reason one sentence
+     * @param reason a human-readable explanation
      */
     public record ResetDocument(String reason) {}
 }

@@ -29,7 +29,7 @@ import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Answers requests to watch changes. */
+/** Handles requests to watch changes. */
 public final class Watches implements Feature {
     private final Node node;
     private final Feed feed;
@@ -45,37 +45,37 @@ public final class Watches implements Feature {
 
     @Override
     public List<Route> routes() {
-        return List.of(Route.get("/v1/watch", request -> follow(request, "change", wanted(request)))
-                .does("Follows changes of entries and members, as server-sent events.")
+        return List.of(Route.get("/v1/watch", request -> follow(request, "change", filter(request)))
+                .does("Watches changes to entries and members, as server-sent events.")
                 .takes(SCOPE, WRITERS, PREFIX, OF, INTERNAL, SINCE, LAST_EVENT_ID)
                 .tells(
-                        new Event("ready", "The watch has begun.", null),
+                        new Event("ready", "The watch has started.", null),
                         new Event("change", "An entry or a member has changed.", ChangeDocument.class),
-                        new Event("reset", "Changes were missed: read everything anew.", ResetDocument.class))
+                        new Event("reset", "Changes were missed: read the current state again.", ResetDocument.class))
                 .refuses(WATCHERS, NOT_FOUND));
     }
 
-    /** Watches what a selection says. */
-    public ApiResponse follow(ApiRequest request, String name, Watch.Selection wanted) {
+    /** Returns a response that streams the selected changes as events called {@code name}. */
+    public ApiResponse follow(ApiRequest request, String name, Watch.Selection selection) {
         String last = request.header(Parameter.LAST_EVENT_ID.name());
         String since = last == null ? request.text(Parameter.SINCE) : last;
         return ApiResponse.stream(channel -> {
-            Watch watch = new Watch(new EventStream(channel), feed, name, wanted);
+            Watch watch = new Watch(new EventStream(channel), feed, name, selection);
             watch.begin(since, heartbeatNanos);
             return watch;
         });
     }
 
-    private Wanted wanted(ApiRequest request) throws ApiException {
-        KeyPrefixes begins = keys.prefixes(request);
+    private Wanted filter(ApiRequest request) throws ApiException {
+        KeyPrefixes prefixes = keys.prefixes(request);
         Scope scope = request.scope();
         long self = node.self().id();
         Supplier<KeyEnds> ends = () -> node.view().ends();
         boolean internal = request.choice(Parameter.INTERNAL).equals("show");
         return switch (request.choice(Parameter.OF)) {
-            case "members" -> new Wanted(null, true, begins, internal, self, ends);
-            case "all" -> new Wanted(scope, true, begins, internal, self, ends);
-            default -> new Wanted(scope, false, begins, internal, self, ends);
+            case "members" -> new Wanted(null, true, prefixes, internal, self, ends);
+            case "all" -> new Wanted(scope, true, prefixes, internal, self, ends);
+            default -> new Wanted(scope, false, prefixes, internal, self, ends);
         };
     }
 }

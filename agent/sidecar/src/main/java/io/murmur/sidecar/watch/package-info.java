@@ -1,4 +1,4 @@
-/** Watches that stream changes of entries and members. */
+/** Watches, which stream changes to entries and members. */
 @NullMarked
 package io.murmur.sidecar.watch;
 

@@ -21,18 +21,18 @@ class AuditLogTest {
     private final Troubles troubles = new Troubles();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private AuditLog open(int files) {
-        return new AuditLog(folder.resolve("audit").toString(), 1_024, files, troubles);
+        return new AuditLog(directory.resolve("audit").toString(), 1_024, files, troubles);
     }
 
     private List<String> lines(String name) throws IOException {
-        return Files.readAllLines(folder.resolve(name));
+        return Files.readAllLines(directory.resolve(name));
     }
 
     @Test
-    void fullFilesAreKeptUpToANumber() throws IOException {
+    void retainsTheConfiguredNumberOfRotatedFiles() throws IOException {
         for (int i = 0; i < 40; i++) {
             try (AuditLog log = open(3)) {
                 log.add(i + " " + "x".repeat(97));
@@ -40,28 +40,28 @@ class AuditLogTest {
         }
         List<String> kept = new ArrayList<>();
         for (String name : List.of("audit.2", "audit.1", "audit")) {
-            assertTrue(Files.size(folder.resolve(name)) <= 1_024);
+            assertTrue(Files.size(directory.resolve(name)) <= 1_024);
             kept.addAll(lines(name));
         }
         assertEquals(40 - kept.size() + " ", kept.getFirst().substring(0, 3));
         assertTrue(kept.getLast().startsWith("39 "));
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             assertEquals(3, files.count());
         }
     }
 
     @Test
-    void aDiskThatFailsIsATroubleAndTheRecordSaysWhatIsMissing() throws IOException {
-        Path file = folder.resolve("audit");
+    void reportsAWriteFailureAndCountsTheLostLines() throws IOException {
+        Path file = directory.resolve("audit");
         AuditLog log = open(1);
         Files.delete(file);
-        Path blocked = Files.createDirectories(file.resolve("blocked")); // nothing can be written there
+        Path blocked = Files.createDirectories(file.resolve("blocked")); // a directory cannot be opened for writing
         log.add("lost");
         while (troubles.reason(Trouble.AUDIT).isEmpty()) {
             assertFalse(Thread.interrupted(), "too late");
             Thread.onSpinWait();
         }
-        assertTrue(troubles.reason(Trouble.AUDIT).startsWith("changes are not recorded: " + file));
+        assertTrue(troubles.reason(Trouble.AUDIT).startsWith("cannot write the audit log " + file));
         Files.delete(blocked);
         Files.delete(file);
         log.add("kept");
@@ -73,11 +73,11 @@ class AuditLogTest {
     }
 
     @Test
-    void anAgentDoesNotStartWithoutItsRecord() {
-        Path file = folder.resolve("none/audit");
-        String why = String.valueOf(
+    void failsAtStartIfTheFileIsNotWritable() {
+        Path file = directory.resolve("none/audit");
+        String message = String.valueOf(
                 assertThrows(IllegalArgumentException.class, () -> new AuditLog(file.toString(), 1_024, 1, troubles))
                         .getMessage());
-        assertTrue(why.startsWith("api.audit: cannot write " + file), why);
+        assertTrue(message.startsWith("api.audit: cannot write " + file), message);
     }
 }

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FollowedFilesTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Path file = Path.of("");
     private int reads;
 
     @BeforeEach
     void write() throws IOException {
-        file = Files.writeString(folder.resolve("number"), "1");
+        file = Files.writeString(directory.resolve("number"), "1");
     }
 
     private Integer read() throws IOException {
@@ -33,34 +33,34 @@ class FollowedFilesTest {
     }
 
     @Test
-    void aChangeIsReadOnce() throws IOException {
-        FollowedFiles<Integer> followed = new FollowedFiles<>(List.of(file), this::read);
-        assertEquals("", followed.look());
+    void loadsEachChangeOnce() throws IOException {
+        FollowedFiles<Integer> files = new FollowedFiles<>(List.of(file), this::read);
+        assertEquals("", files.look());
         assertEquals(1, reads);
         Files.writeString(file, "22");
-        assertEquals("", followed.look());
-        assertEquals("", followed.look());
-        assertEquals(22, followed.now());
+        assertEquals("", files.look());
+        assertEquals("", files.look());
+        assertEquals(22, files.now());
         assertEquals(2, reads);
     }
 
     @Test
-    void whatWasReadBeforeHoldsWhileThereIsAFaultThatLasts() throws IOException {
-        FollowedFiles<Integer> followed = new FollowedFiles<>(List.of(file), this::read);
+    void keepsTheLastGoodValueAndReportsAPersistentError() throws IOException {
+        FollowedFiles<Integer> files = new FollowedFiles<>(List.of(file), this::read);
         Files.writeString(file, "half");
-        assertEquals("", followed.look(), "it may still be written");
-        assertEquals("no number", followed.look());
-        assertEquals(1, followed.now());
+        assertEquals("", files.look(), "the file may be half written");
+        assertEquals("no number", files.look());
+        assertEquals(1, files.now());
         Files.delete(file);
-        assertEquals("no number", followed.look(), "nothing is mended yet");
-        assertEquals(file.toString(), followed.look());
+        assertEquals("no number", files.look(), "the previous error stands for one more poll");
+        assertEquals(file.toString(), files.look());
         Files.writeString(file, "333");
-        assertEquals("", followed.look());
-        assertEquals(333, followed.now());
+        assertEquals("", files.look());
+        assertEquals(333, files.now());
     }
 
     @Test
-    void thereMustBeSomethingToBeginWith() throws IOException {
+    void failsIfTheInitialLoadFails() throws IOException {
         Files.writeString(file, "none");
         assertThrows(IOException.class, () -> new FollowedFiles<>(List.of(file), this::read));
     }

@@ -27,7 +27,7 @@ class ServerCertificateTest {
     private Instant now = Instant.now();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private ServerCertificate read(Minted files) {
         return ServerCertificate.of(files.certificate().toString(), files.key().toString(), troubles, () -> now);
@@ -38,28 +38,28 @@ class ServerCertificateTest {
     }
 
     @Test
-    void aRenewedCertificateIsTakenWhenBothFilesAreThere() throws Exception {
-        Minted first = Minted.of(folder, "first", "EC", "-1d", 90);
-        Minted second = Minted.of(folder, "second", "RSA", "-1d", 200);
-        ServerCertificate shown = read(first);
-        SslContext before = shown.context();
-        shown.look();
-        assertSame(before, shown.context());
+    void usesARenewedCertificateOnceBothFilesAreReplaced() throws Exception {
+        Minted first = Minted.of(directory, "first", "EC", "-1d", 90);
+        Minted second = Minted.of(directory, "second", "RSA", "-1d", 200);
+        ServerCertificate certificate = read(first);
+        SslContext before = certificate.context();
+        certificate.look();
+        assertSame(before, certificate.context());
         Files.copy(second.certificate(), first.certificate(), StandardCopyOption.REPLACE_EXISTING);
-        shown.look();
+        certificate.look();
         assertEquals("", trouble(), "its key may be on its way");
-        shown.look();
-        assertTrue(trouble().startsWith(first.key() + " is no key for " + first.certificate()), trouble());
-        assertSame(before, shown.context());
+        certificate.look();
+        assertTrue(trouble().startsWith(first.key() + " is not a valid key for " + first.certificate()), trouble());
+        assertSame(before, certificate.context());
         second.replace(first);
-        shown.look();
+        certificate.look();
         assertEquals("", trouble());
-        assertNotSame(before, shown.context());
+        assertNotSame(before, certificate.context());
     }
 
     @Test
     void aByteOrderMarkBeforePemIsSkipped() throws Exception {
-        Minted files = Minted.of(folder, "marked", "EC", "-1d", 90);
+        Minted files = Minted.of(directory, "marked", "EC", "-1d", 90);
         var plain = PemFiles.pair(files.certificate(), files.key());
         Files.writeString(files.certificate(), "\uFEFF" + Files.readString(files.certificate()));
         Files.writeString(files.key(), Files.readString(files.key()), StandardCharsets.UTF_16);
@@ -67,43 +67,43 @@ class ServerCertificateTest {
     }
 
     @Test
-    void aCertificateThatEndsSoonIsATrouble() throws Exception {
-        ServerCertificate shown = read(Minted.of(folder, "long", "EC", "-1d", 90));
-        shown.look();
+    void reportsACertificateThatExpiresSoon() throws Exception {
+        ServerCertificate certificate = read(Minted.of(directory, "long", "EC", "-1d", 90));
+        certificate.look();
         assertEquals("", trouble());
         now = now.plus(Duration.ofDays(83));
-        shown.look();
-        assertTrue(trouble().startsWith("the API's certificate ends at "), trouble());
+        certificate.look();
+        assertTrue(trouble().startsWith("the API's certificate expires at "), trouble());
         now = now.plus(Duration.ofDays(7));
-        shown.look();
-        assertTrue(trouble().startsWith("the API's certificate ended at "), trouble());
-        Minted.of(folder, "long", "EC", "+88d", 90);
-        shown.look();
+        certificate.look();
+        assertTrue(trouble().startsWith("the API's certificate expired at "), trouble());
+        Minted.of(directory, "long", "EC", "+88d", 90);
+        certificate.look();
         assertEquals("", trouble());
-        ServerCertificate brief = read(Minted.of(folder, "brief", "EC", "+89d", 2));
+        ServerCertificate brief = read(Minted.of(directory, "brief", "EC", "+89d", 2));
         brief.look();
-        assertEquals("", trouble(), "one that lives for days is renewed late");
+        assertEquals("", trouble(), "a short-lived certificate has a shorter warning period");
     }
 
     @Test
-    void filesWithAFaultAreNamed() throws Exception {
-        Minted one = Minted.of(folder, "one", "EC", "-1d", 90);
-        Minted other = Minted.of(folder, "other", "EC", "-1d", 90);
-        assertRefused("belongs to another certificate", new Minted(one.certificate(), other.key()));
-        assertRefused("there is no file", new Minted(folder.resolve("none"), one.key()));
-        assertRefused(
-                "has no certificate in it", new Minted(Files.writeString(folder.resolve("empty"), ""), one.key()));
-        Path old = Files.writeString(folder.resolve("old.key"), "-----BEGIN EC PRIVATE KEY-----\n");
+    void explainsWhyAFileIsInvalid() throws Exception {
+        Minted one = Minted.of(directory, "one", "EC", "-1d", 90);
+        Minted other = Minted.of(directory, "other", "EC", "-1d", 90);
+        assertRejected("does not match the certificate", new Minted(one.certificate(), other.key()));
+        assertRejected("does not exist", new Minted(directory.resolve("none"), one.key()));
+        assertRejected(
+                "contains no certificate", new Minted(Files.writeString(directory.resolve("empty"), ""), one.key()));
+        Path old = Files.writeString(directory.resolve("old.key"), "-----BEGIN EC PRIVATE KEY-----\n");
         Files.setPosixFilePermissions(old, PosixFilePermissions.fromString("rw-------"));
-        assertRefused("openssl pkcs8", new Minted(one.certificate(), old));
+        assertRejected("openssl pkcs8", new Minted(one.certificate(), old));
         Files.setPosixFilePermissions(one.key(), PosixFilePermissions.fromString("rw-r--r--"));
-        assertRefused("open to others", one);
+        assertRejected("chmod", one);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"RSA", "EC"})
-    void aKeyInItsOlderFormIsReadFromOneFileWithTheCertificate(String algorithm) throws Exception {
-        Minted files = Minted.of(folder, "one", algorithm, "-1d", 90);
+    void readsAPkcs1OrSec1KeyFromTheCertificateFile(String algorithm) throws Exception {
+        Minted files = Minted.of(directory, "one", algorithm, "-1d", 90);
         PemFiles.Pair pair = PemFiles.pair(files.certificate(), files.key());
         byte[] older = PrivateKeyInfo.getInstance(pair.key().getEncoded())
                 .getPrivateKey()
@@ -115,9 +115,9 @@ class ServerCertificateTest {
         assertEquals(pair, PemFiles.pair(files.key(), files.key()));
     }
 
-    private void assertRefused(String why, Minted files) {
-        String said = String.valueOf(
+    private void assertRejected(String expected, Minted files) {
+        String message = String.valueOf(
                 assertThrows(IllegalArgumentException.class, () -> read(files)).getMessage());
-        assertTrue(said.startsWith("api.certificate: ") && said.contains(why), said);
+        assertTrue(message.startsWith("api.certificate: ") && message.contains(expected), message);
     }
 }

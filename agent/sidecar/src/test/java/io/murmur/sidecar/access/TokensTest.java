@@ -24,19 +24,19 @@ class TokensTest {
     private final SecureRandom random = new SecureRandom();
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Path file(String text) throws IOException {
-        return Files.writeString(folder.resolve("tokens"), text);
+        return Files.writeString(directory.resolve("tokens"), text);
     }
 
     @Test
-    void aLineHoldsTheHashThatOtherProgramsMakeToo() throws IOException {
+    void storesAPlainSha256OfTheToken() throws IOException {
         assertEquals("ada write " + HASH, Tokens.line("ada", AccessRole.WRITE, "secret"));
         Tokens tokens = Tokens.read(file("ada\twrite  " + HASH.toUpperCase(Locale.ROOT) + " \r\n"));
         assertEquals(new Caller("ada", AccessRole.WRITE), tokens.caller("secret"));
         assertEquals(Caller.STRANGER, tokens.caller("Secret"));
-        assertEquals(Caller.STRANGER, tokens.caller(HASH), "a stolen file opens nothing");
+        assertEquals(Caller.STRANGER, tokens.caller(HASH), "the hash is not a valid token");
     }
 
     @Test
@@ -46,13 +46,13 @@ class TokensTest {
     }
 
     @Test
-    void oneNameMayHaveSeveralTokensSoThatTheyCanBeChanged() throws IOException {
-        List<String> made = List.of(Tokens.make(random), Tokens.make(random));
-        assertNotEquals(made.getFirst(), made.getLast());
-        Tokens tokens = Tokens.read(file(Tokens.line("ada", AccessRole.READ, made.getFirst()) + "\n"
-                + Tokens.line("ada", AccessRole.ADMIN, made.getLast())));
-        assertEquals(AccessRole.READ, tokens.caller(made.getFirst()).role());
-        assertEquals(AccessRole.ADMIN, tokens.caller(made.getLast()).role());
+    void allowsSeveralTokensPerNameForRotation() throws IOException {
+        List<String> generated = List.of(Tokens.make(random), Tokens.make(random));
+        assertNotEquals(generated.getFirst(), generated.getLast());
+        Tokens tokens = Tokens.read(file(Tokens.line("ada", AccessRole.READ, generated.getFirst()) + "\n"
+                + Tokens.line("ada", AccessRole.ADMIN, generated.getLast())));
+        assertEquals(AccessRole.READ, tokens.caller(generated.getFirst()).role());
+        assertEquals(AccessRole.ADMIN, tokens.caller(generated.getLast()).role());
     }
 
     @ParameterizedTest
@@ -66,20 +66,20 @@ class TokensTest {
                 "a/b read " + HASH,
                 "ada read " + HASH + " extra"
             })
-    void aWrongLineIsNamedAndNotRepeated(String line) throws IOException {
+    void reportsAMalformedLineByNumberWithoutEchoingIt(String line) throws IOException {
         Path file = file("# tokens\n" + line + "\n");
-        String why = String.valueOf(
+        String message = String.valueOf(
                 assertThrows(IOException.class, () -> Tokens.read(file)).getMessage());
-        assertTrue(why.startsWith(file + ":2: expected NAME ROLE HASH"), why);
-        assertTrue(!why.contains(line), why);
+        assertTrue(message.startsWith(file + ":2: expected NAME ROLE HASH"), message);
+        assertTrue(!message.contains(line), message);
     }
 
     @Test
-    void aFileThatOthersMayWriteIsRefused() throws IOException {
+    void rejectsAFileThatOthersCanWrite() throws IOException {
         Path file = file("ada read " + HASH);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-r--"));
-        String why = String.valueOf(
+        String message = String.valueOf(
                 assertThrows(IOException.class, () -> Tokens.read(file)).getMessage());
-        assertEquals("others may write to " + file + "; mend it by: chmod go-w " + file, why);
+        assertEquals(file + " is writable by other users; run: chmod go-w " + file, message);
     }
 }

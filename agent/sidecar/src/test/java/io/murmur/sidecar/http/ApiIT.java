@@ -7,18 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
-import io.murmur.config.ConfigDuration;
-import io.murmur.config.HostPort;
-import io.murmur.config.Size;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
-import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.ProofCheck;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
 import java.io.BufferedReader;
@@ -30,7 +25,6 @@ import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
@@ -38,29 +32,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class ApiIT {
-    private static Sidecar sidecar = start();
-    private static Requests api = Requests.to(sidecar);
+    private static final TestSwarm SWARM = new TestSwarm();
+    private static Requests api = Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
 
-    private static Sidecar start() {
-        Config base = Config.DEFAULT;
-        Config config = base.with(new Config.Agent(
-                        "it", new HostPort("127.0.0.1", 0), "", List.of(), ConfigDuration.parse("100ms")))
-                .with(new Config.Api(
-                        true,
-                        new HostPort("127.0.0.1", 0),
-                        false,
-                        Size.parse("1MiB"),
-                        ConfigDuration.parse("1s"),
-                        16,
-                        2,
-                        ConfigDuration.parse("15s")));
-        Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-        try {
-            return Sidecar.start(config, keyring, "test", List.of());
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     @BeforeAll
     static void ready() {
@@ -69,11 +43,11 @@ class ApiIT {
 
     @AfterAll
     static void stop() {
-        sidecar.leave();
+        SWARM.close();
     }
 
     @Test
-    void whatIsPutIsGotListedAndDeleted() throws IOException, InterruptedException {
+    void writesReadsListsAndDeletesAnEntry() throws IOException, InterruptedException {
         EntryDocument written =
                 Json.read(api.put("/v1/entries/crud/a%20b", "value").body(), EntryDocument.class);
         assertEquals("crud/a b", written.key());
@@ -90,7 +64,7 @@ class ApiIT {
     }
 
     @Test
-    void bytesThatAreNotTextSurvive() throws IOException, InterruptedException {
+    void roundTripsBinaryKeysAndValues() throws IOException, InterruptedException {
         byte[] value = {(byte) 0xFF, 0, (byte) 0xFE};
         assertEquals(
                 200,
@@ -103,7 +77,7 @@ class ApiIT {
     }
 
     @Test
-    void pagesFollowEachOtherInTheOrderOfKeys() throws IOException, InterruptedException {
+    void paginatesInKeyOrder() throws IOException, InterruptedException {
         for (int i = 0; i < 5; i++) {
             api.put("/v1/entries/page-" + i, "x");
         }
@@ -123,7 +97,7 @@ class ApiIT {
     }
 
     @Test
-    void longValuesAreKeptByReference() throws IOException, InterruptedException {
+    void storesLargeValuesByReference() throws IOException, InterruptedException {
         byte[] value = new byte[200_000];
         new Random(3).nextBytes(value);
         HttpResponse<String> written =
@@ -135,7 +109,7 @@ class ApiIT {
     }
 
     @Test
-    void theProofOfADeletedKeySaysDeleted() throws IOException, InterruptedException {
+    void provesThatAKeyIsDeleted() throws IOException, InterruptedException {
         api.put("/v1/entries/withdrawn", "true");
         api.delete("/v1/entries/withdrawn");
         ProofDocument proof = Json.read(api.get("/v1/proofs/withdrawn").body(), ProofDocument.class);
@@ -146,7 +120,7 @@ class ApiIT {
     }
 
     @Test
-    void aProofConvincesAStrangerAndAChangedOneDoesNot() throws IOException, InterruptedException {
+    void aProofVerifiesOnlyForItsOwnKey() throws IOException, InterruptedException {
         api.put("/v1/entries/proved", "true");
         ProofDocument present = Json.read(api.get("/v1/proofs/proved").body(), ProofDocument.class);
         Hash root = Hash.parse(present.root());
@@ -161,7 +135,7 @@ class ApiIT {
     }
 
     @Test
-    void oneKeyUnderThreeScopesIsThreeEntriesAndEveryAnswerSaysWhich() throws IOException, InterruptedException {
+    void oneKeyInThreeScopesIsThreeEntries() throws IOException, InterruptedException {
         List<String> scopes = List.of("swarm", "group", "agent");
         for (String scope : scopes) {
             api.put("/v1/entries/scoped?scope=" + scope, "of the " + scope);
@@ -192,7 +166,7 @@ class ApiIT {
     }
 
     @Test
-    void keysOfTheSwarmAreProvedUnderTheRootThatAllGroupsHave() throws IOException, InterruptedException {
+    void provesSwarmKeysAgainstTheSwarmRoot() throws IOException, InterruptedException {
         api.put("/v1/entries/everywhere", "true");
         api.put("/v1/entries/everywhere?scope=group", "false");
         ProofDocument proof =
@@ -219,7 +193,7 @@ class ApiIT {
     }
 
     @Test
-    void aWatchIsAboutOneScope() throws IOException, InterruptedException {
+    void aWatchCoversOneScope() throws IOException, InterruptedException {
         try (Events events = api.events("/v1/watch?scope=group&prefix=followed", null)) {
             assertEquals("ready", events.next().name());
             api.put("/v1/entries/followed", "of the swarm");
@@ -230,7 +204,7 @@ class ApiIT {
     }
 
     @Test
-    void badInputIsRefusedWithAProblemAndChangesNothing() throws IOException, InterruptedException {
+    void rejectsBadInputWithAProblemAndChangesNothing() throws IOException, InterruptedException {
         String before = api.root();
         assertProblem(400, api.put("/v1/entries/" + "k".repeat(513), "x"));
         assertProblem(400, api.put("/v1/entries/", "x"));
@@ -252,16 +226,16 @@ class ApiIT {
     }
 
     @Test
-    void nonsenseAndOtherNamesOfThisMachineAreRefused() throws IOException {
-        assertTrue(speak("GET /v1/members HTTP/1.1\r\nHost: rebound.example\r\n\r\n")
+    void rejectsMalformedRequestsAndUnknownHostNames() throws IOException {
+        assertTrue(statusLine("GET /v1/members HTTP/1.1\r\nHost: rebound.example\r\n\r\n")
                 .contains("403"));
         assertTrue(
-                speak("GET /v1/entries/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n").contains("400"));
-        assertTrue(speak("\0\1\2\3 nonsense\r\n\r\n").contains("400"));
+                statusLine("GET /v1/entries/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n").contains("400"));
+        assertTrue(statusLine("\0\1\2\3 nonsense\r\n\r\n").contains("400"));
     }
 
     @Test
-    void whoSendsTooMuchReadsTheRefusalAlthoughItStillWrites() throws IOException {
+    void aClientCanReadThe413WhileItIsStillSending() throws IOException {
         byte[] tooMuch = new byte[4 << 20];
         try (Socket socket =
                 new Socket(InetAddress.getLoopbackAddress(), api.address().getPort())) {
@@ -274,14 +248,14 @@ class ApiIT {
             String status = in.readLine();
             assertTrue(status.contains("413"), status);
             out.write(tooMuch);
-            assertTrue(in.lines().anyMatch(line -> line.contains("body-size")), "the answer's body");
+            assertTrue(in.lines().anyMatch(line -> line.contains("body-size")), "the response body");
         }
     }
 
-    private static String speak(String words) throws IOException {
+    private static String statusLine(String request) throws IOException {
         try (Socket socket =
                 new Socket(InetAddress.getLoopbackAddress(), api.address().getPort())) {
-            socket.getOutputStream().write(words.getBytes(StandardCharsets.ISO_8859_1));
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
             socket.getOutputStream().flush();
             return String.valueOf(
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1))
@@ -290,7 +264,7 @@ class ApiIT {
     }
 
     @Test
-    void aWatchTellsChangesAndGoesOnWhereItStopped() throws IOException, InterruptedException {
+    void aWatchStreamsChangesAndResumesAfterItsLastEvent() throws IOException, InterruptedException {
         String last;
         try (Events events = api.events("/v1/watch?prefix=seen", null)) {
             assertEquals("ready", events.next().name());
@@ -308,7 +282,7 @@ class ApiIT {
     }
 
     @Test
-    void aWatchThatFellBehindIsToldToReadEverythingAnew() throws IOException, InterruptedException {
+    void aWatchThatFellBehindReceivesAReset() throws IOException, InterruptedException {
         try (Events events = api.events("/v1/watch", "dead-7")) {
             assertEquals("ready", events.next().name());
             assertEquals("reset", events.next().name());
@@ -327,7 +301,7 @@ class ApiIT {
     }
 
     @Test
-    void membersHealthAndVersionTellOfThisAgent() throws IOException, InterruptedException {
+    void membersHealthAndVersionDescribeThisAgent() throws IOException, InterruptedException {
         MembersDocument members = Json.read(api.get("/v1/members").body(), MembersDocument.class);
         assertEquals(1, members.live());
         assertTrue(members.members().getFirst().self());

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ApiResponseTest {
     @Test
-    void aProbeOfAnAgentThatIsNotReadyIsAnsweredAndAnInternalErrorIsNot() {
+    void onlyA5xxProblemCountsAsAServerError() {
         assertFalse(ApiResponse.json(503, List.of()).failed());
         assertFalse(ApiResponse.problem(Problem.of(ProblemKind.NOT_FOUND, "a")).failed());
         assertTrue(ApiResponse.problem(Problem.of(ProblemKind.INTERNAL, "a")).failed());

@@ -20,7 +20,7 @@ class BodyBudgetTest {
     private final BodyBudget bodies = new BodyBudget(1_000);
 
     @Test
-    void theBodiesOfAllConnectionsTogetherAreBounded() {
+    void limitsTheTotalSizeOfBodiesAcrossConnections() {
         EmbeddedChannel first = connection();
         assertTrue(put(first, 600).decoderResult().isSuccess());
         EmbeddedChannel second = connection();
@@ -31,15 +31,15 @@ class BodyBudgetTest {
     }
 
     @Test
-    void anAnsweredRequestAndAnEndedConnectionGiveTheirRoomBack() {
+    void releasesMemoryAfterAResponseAndOnClose() {
         EmbeddedChannel first = connection();
         put(first, 1_000);
-        assertFalse(bodies.take(1));
-        first.read(); // the answer is written, and the next request wanted
+        assertFalse(bodies.tryReserve(1));
+        first.read(); // the response is written and the next request is read
         put(first, 900);
-        assertFalse(bodies.take(101));
+        assertFalse(bodies.tryReserve(101));
         assertEquals(false, first.finishAndReleaseAll());
-        assertTrue(bodies.take(1_000));
+        assertTrue(bodies.tryReserve(1_000));
     }
 
     private EmbeddedChannel connection() {

@@ -27,13 +27,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A real browser with one page, steered by the DevTools protocol. It finds no other site than this machine. */
+/** A real browser with one page, driven over the DevTools protocol. It resolves no host but 127.0.0.1. */
 final class Chromium implements AutoCloseable, WebSocket.Listener {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final Map<Integer, CompletableFuture<JsonNode>> asked = new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<JsonNode>> pending = new ConcurrentHashMap<>();
     private final AtomicInteger last = new AtomicInteger();
     private final StringBuilder message = new StringBuilder();
     private final List<String> faults = new CopyOnWriteArrayList<>();
@@ -41,11 +41,11 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
     private final WebSocket socket;
 
     /**
-     * Starts a browser. The test is skipped if there is none.
+     * Starts a browser, or skips the test if none is installed.
      *
-     * @param folder for its files
+     * @param directory for its profile and log
      */
-    Chromium(Path folder) throws Exception {
+    Chromium(Path directory) throws Exception {
         String browser = Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .flatMap(path -> Stream.of("chromium", "chromium-browser", "google-chrome")
                         .map(name -> Path.of(path, name)))
@@ -54,26 +54,26 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
                 .findFirst()
                 .orElse("");
         assumeTrue(!browser.isEmpty(), "skipped: there is no Chromium on the PATH to open the page with");
-        process = new ProcessBuilder(command(browser, folder))
+        process = new ProcessBuilder(command(browser, directory))
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("browser.log").toFile())
+                .redirectOutput(directory.resolve("browser.log").toFile())
                 .start();
-        boolean begun = false;
+        boolean started = false;
         try {
             socket = http.newWebSocketBuilder()
-                    .buildAsync(page(port(folder.resolve("profile/DevToolsActivePort"))), this)
-                    .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                    .buildAsync(page(port(directory.resolve("profile/DevToolsActivePort"))), this)
+                    .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             call("Runtime.enable", Map.of());
             call("Log.enable", Map.of());
-            begun = true;
+            started = true;
         } finally {
-            if (!begun) {
+            if (!started) {
                 process.destroyForcibly();
             }
         }
     }
 
-    private static List<String> command(String browser, Path folder) {
+    private static List<String> command(String browser, Path directory) {
         List<String> command = new ArrayList<>(List.of(
                 browser,
                 "--headless",
@@ -85,7 +85,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
                 "--disable-sync",
                 "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
                 "--remote-debugging-port=0",
-                "--user-data-dir=" + folder.resolve("profile")));
+                "--user-data-dir=" + directory.resolve("profile")));
         if ("root".equals(System.getProperty("user.name"))) {
             command.add("--no-sandbox"); // Chromium does not start as root otherwise
         }
@@ -93,16 +93,16 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
         return command;
     }
 
-    /** Waits for the file in which the browser says its port. */
+    /** Waits for the file to which the browser writes its port. */
     private int port(Path file) throws IOException, InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (System.nanoTime() < end && !process.waitFor(50, TimeUnit.MILLISECONDS)) {
             List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
             if (lines.size() >= 2) {
                 return Integer.parseInt(lines.getFirst());
             }
         }
-        throw new IOException("the browser does not start; see " + file.resolveSibling("../browser.log"));
+        throw new IOException("the browser did not start; see " + file.resolveSibling("../browser.log"));
     }
 
     private URI page(int port) throws IOException, InterruptedException {
@@ -117,27 +117,27 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
         throw new IOException("the browser has no page");
     }
 
-    /** Asks the browser to do something, and returns its answer. */
+    /** Calls a DevTools method and returns its result. */
     JsonNode call(String method, Map<String, ?> parameters) throws Exception {
-        JsonNode answer = ask(method, parameters);
-        assertTrue(answer.has("result"), () -> method + ": " + answer);
-        return answer.get("result");
+        JsonNode response = send(method, parameters);
+        assertTrue(response.has("result"), () -> method + ": " + response);
+        return response.get("result");
     }
 
-    private JsonNode ask(String method, Map<String, ?> parameters) throws Exception {
+    private JsonNode send(String method, Map<String, ?> parameters) throws Exception {
         int id = last.incrementAndGet();
-        CompletableFuture<JsonNode> answer = new CompletableFuture<>();
-        asked.put(id, answer);
+        CompletableFuture<JsonNode> response = new CompletableFuture<>();
+        pending.put(id, response);
         socket.sendText(JSON.writeValueAsString(Map.of("id", id, "method", method, "params", parameters)), true)
-                .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return response.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     void open(String address) throws Exception {
         call("Page.navigate", Map.of("url", address));
     }
 
-    /** Shows the page on a screen of this size. */
+    /** Emulates a screen of this size. */
     void show(int width, int height, boolean dark) throws Exception {
         call(
                 "Emulation.setDeviceMetricsOverride",
@@ -146,25 +146,25 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
         call("Emulation.setEmulatedMedia", Map.of("features", List.of(scheme)));
     }
 
-    /** Returns what an expression of the page is, or becomes if it is a promise. */
-    JsonNode look(String expression) throws Exception {
-        JsonNode answer = evaluate(expression);
-        assertTrue(answer.at("/result/exceptionDetails").isMissingNode(), () -> expression + ": " + answer);
-        return answer.at("/result/result/value");
+    /** Evaluates an expression in the page, awaiting it if it is a promise. */
+    JsonNode evaluate(String expression) throws Exception {
+        JsonNode response = tryEvaluate(expression);
+        assertTrue(response.at("/result/exceptionDetails").isMissingNode(), () -> expression + ": " + response);
+        return response.at("/result/result/value");
     }
 
-    private JsonNode evaluate(String expression) throws Exception {
-        return ask("Runtime.evaluate", Map.of("expression", expression, "awaitPromise", true, "returnByValue", true));
+    private JsonNode tryEvaluate(String expression) throws Exception {
+        return send("Runtime.evaluate", Map.of("expression", expression, "awaitPromise", true, "returnByValue", true));
     }
 
-    /** Waits until an expression of the page is true. It may fail before, as while another page is being loaded. */
+    /** Waits until an expression is true. Errors are ignored, since a page may still be loading. */
     void await(String expression) throws Exception {
-        String look = "new Promise(done => setTimeout(() => done(Boolean(" + expression + ")), 50))";
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (!evaluate(look).at("/result/result/value").asBoolean()) {
+        String probe = "new Promise(done => setTimeout(() => done(Boolean(" + expression + ")), 50))";
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        while (!tryEvaluate(probe).at("/result/result/value").asBoolean()) {
             if (System.nanoTime() > end) {
                 throw new AssertionError(
-                        "still not " + expression + ". The page says: " + look("document.body.innerText"));
+                        "still not " + expression + ". The page shows: " + evaluate("document.body.innerText"));
             }
         }
     }
@@ -198,32 +198,32 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
         Files.write(file, Base64.getDecoder().decode(picture.get("data").asText()));
     }
 
-    /** Returns what the page did wrong: exceptions, and what its policy forbids. */
+    /** Returns the page's uncaught exceptions and security policy violations. */
     List<String> faults() {
         return List.copyOf(faults);
     }
 
     @Override
-    public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence data, boolean whole) {
+    public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence data, boolean isLast) {
         message.append(data);
-        if (whole) {
-            take(message.toString());
+        if (isLast) {
+            onMessage(message.toString());
             message.setLength(0);
         }
         from.request(1);
         return null;
     }
 
-    private void take(String text) {
+    private void onMessage(String text) {
         try {
-            JsonNode told = JSON.readTree(text);
-            String method = told.path("method").asText();
-            CompletableFuture<JsonNode> answer = asked.remove(told.path("id").asInt());
-            if (answer != null) {
-                answer.complete(told);
+            JsonNode received = JSON.readTree(text);
+            String method = received.path("method").asText();
+            CompletableFuture<JsonNode> response = pending.remove(received.path("id").asInt());
+            if (response != null) {
+                response.complete(received);
             } else if (method.equals("Runtime.exceptionThrown")
                     || (method.equals("Log.entryAdded")
-                            && told.at("/params/entry/source").asText().equals("security"))) {
+                            && received.at("/params/entry/source").asText().equals("security"))) {
                 faults.add(text);
             }
         } catch (IOException e) {
@@ -233,7 +233,7 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
 
     @Override
     public void close() {
-        process.destroy(); // a browser ends properly when it is asked so
+        process.destroy(); // SIGTERM lets the browser shut down cleanly
         process.onExit().completeOnTimeout(process, 10, TimeUnit.SECONDS).join();
         process.destroyForcibly().onExit().join();
         socket.abort();

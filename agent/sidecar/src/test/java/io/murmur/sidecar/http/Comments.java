@@ -26,7 +26,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/** The Javadoc of the API's documents: what the manual says of their fields is read from there. */
+/** Reads the Javadoc of the API's documents, which provides their descriptions in the manual. */
 final class Comments {
     private static final Path SOURCES = Page.root().resolve("agent/sidecar/src/main/java");
 
@@ -65,12 +65,12 @@ final class Comments {
         }
     }
 
-    /** What a document is. */
+    /** Returns the description of a document. */
     String of(Class<?> document) {
         return text(comment(document).getFullBody());
     }
 
-    /** What a field of a document is; fails if its comment does not say it. */
+    /** Returns the description of a field. Fails if it has no param tag. */
     String of(Class<?> document, String field) {
         for (DocTree tag : comment(document).getBlockTags()) {
             if (tag instanceof ParamTree param && param.getName().toString().equals(field)) {
@@ -88,7 +88,7 @@ final class Comments {
         return comment;
     }
 
-    /** The text in Markdown, on one line. */
+    /** Returns the text as one line of Markdown. */
     private static String text(List<? extends DocTree> trees) {
         return trees.stream().map(Comments::text).collect(Collectors.joining()).replaceAll("\\s+", " ");
     }

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What {@code docs/openapi.yaml} says of answers. Whatever a test asks an agent through {@link Requests} is held against it, and
- * an answer may have no field that is not described.
+ * Checks responses against {@code docs/openapi.yaml}. {@link Requests} applies it to every response, and undocumented
+ * fields fail.
  */
 final class Contract {
     private static final JsonNode DOCUMENT = read();
@@ -44,7 +44,7 @@ final class Contract {
         }
     }
 
-    /** All requests that are described, each a method and a path. */
+    /** Returns all documented operations, each as a method and a path. */
     static List<String> requests() {
         return DOCUMENT.get("paths").properties().stream()
                 .flatMap(path -> path.getValue().properties().stream()
@@ -52,31 +52,31 @@ final class Contract {
                 .toList();
     }
 
-    /** Fails where an answer is not as described. */
+    /** Fails if a response does not match its description. */
     static void check(HttpRequest request, HttpResponse<String> response) {
         String what = request.method() + " " + request.uri().getRawPath() + ": " + response.statusCode();
-        JsonNode answers = path(request.uri().getRawPath())
+        JsonNode responses = path(request.uri().getRawPath())
                 .path(request.method().toLowerCase(Locale.ROOT))
                 .path("responses");
-        JsonNode answer = answers.path(String.valueOf(response.statusCode()));
-        if (answer.isMissingNode() || answer.has("$ref")) {
-            answer = DOCUMENT.at("/components/responses/Problem");
+        JsonNode described = responses.path(String.valueOf(response.statusCode()));
+        if (described.isMissingNode() || described.has("$ref")) {
+            described = DOCUMENT.at("/components/responses/Problem");
         }
         String type = response.headers().firstValue("Content-Type").orElse("");
         if (type.isEmpty()) {
-            assertFalse(answer.has("content"), what + " has no body");
+            assertFalse(described.has("content"), what + " has no body");
             return;
         }
-        JsonNode content = answer.path("content").path(type);
+        JsonNode content = described.path("content").path(type);
         assertFalse(content.isMissingNode(), what + " is not described as " + type);
         if (type.endsWith("json")) {
             check(what, content.get("schema"), response.body());
         }
     }
 
-    /** Fails where an event of a watch is not as described. */
+    /** Fails if an event does not match its description. */
     static void check(HttpRequest request, Events.Event event) {
-        String what = request.uri().getPath() + " tells " + event.name();
+        String what = request.uri().getPath() + " sent " + event.name();
         JsonNode described =
                 path(request.uri().getRawPath()).at("/get/responses/200/content/text~1event-stream/x-events");
         for (JsonNode one : described) {
@@ -92,17 +92,17 @@ final class Contract {
         throw new AssertionError(what + ", which is not described");
     }
 
-    /** The path in the description that an asked one belongs to; a missing node if there is none. */
-    private static JsonNode path(String asked) {
+    /** Returns the documented path that matches a request path, or a missing node. */
+    private static JsonNode path(String requested) {
         JsonNode paths = DOCUMENT.get("paths");
-        if (paths.has(asked)) {
-            return paths.get(asked);
+        if (paths.has(requested)) {
+            return paths.get(requested);
         }
         return paths.properties().stream()
                 .filter(path -> path.getKey().contains("{")
-                        && asked.startsWith(
+                        && requested.startsWith(
                                 path.getKey().substring(0, path.getKey().indexOf('{')))
-                        && asked.endsWith(path.getKey().substring(path.getKey().indexOf('}') + 1)))
+                        && requested.endsWith(path.getKey().substring(path.getKey().indexOf('}') + 1)))
                 .max(Comparator.comparingInt(path -> path.getKey().length()))
                 .map(Map.Entry::getValue)
                 .orElse(DOCUMENT.path("nowhere"));

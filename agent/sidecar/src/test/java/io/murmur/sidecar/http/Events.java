@@ -12,13 +12,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A stream of server-sent events, read one by one; waits for each. */
+/** A blocking reader of server-sent events. */
 public final class Events implements AutoCloseable {
     private final InputStream stream;
     private final BufferedReader lines;
     private final HttpRequest request;
 
-    /** One of them. */
+    /** One event. */
     public record Event(String name, String id, String data) {}
 
     Events(HttpClient http, HttpRequest.Builder request, @Nullable String lastId)

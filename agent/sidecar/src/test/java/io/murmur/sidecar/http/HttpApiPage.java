@@ -17,15 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The tables of {@code docs/reference/http-api.md}.
- *
- * @param routes what the API does
- */
+/** Generates the tables of {@code docs/reference/http-api.md}. */
 record HttpApiPage(List<Route> routes) {
     String requests() {
         return table(
-                "| request | what it does | parameters | answer | role |",
+                "| request | description | parameters | response | role |",
                 routes.stream()
                         .map(route -> "| `%s %s` | %s | %s | %s | %s |"
                                 .formatted(
@@ -33,29 +29,29 @@ record HttpApiPage(List<Route> routes) {
                                         route.path(),
                                         route.does(),
                                         names(route.parameters().stream().map(Parameter::name)),
-                                        answers(route),
+                                        responses(route),
                                         route.role() == AccessRole.ANYBODY
                                                 ? ""
                                                 : route.role().word())));
     }
 
-    private static String answers(Route route) {
+    private static String responses(Route route) {
         return route.told().stream()
-                .filter(told -> told.status() == 200 || told.status() == 201)
-                .map(HttpApiPage::answer)
+                .filter(response -> response.status() == 200 || response.status() == 201)
+                .map(HttpApiPage::body)
                 .collect(Collectors.joining(" or "));
     }
 
-    private static String answer(Told told) {
-        Class<?> document = told.document();
+    private static String body(Told response) {
+        Class<?> document = response.document();
         return document != null
-                ? (told.list() ? "list of " : "") + Schemas.name(document)
-                : told.type().equals("text/event-stream") ? "[events](#events)" : "the value";
+                ? (response.list() ? "list of " : "") + Schemas.name(document)
+                : response.type().equals("text/event-stream") ? "[events](#events)" : "the value";
     }
 
     String parameters() {
         return table(
-                "| parameter | what it means | values | default |",
+                "| parameter | description | values | default |",
                 routes.stream()
                         .flatMap(route -> route.parameters().stream())
                         .distinct()
@@ -63,9 +59,9 @@ record HttpApiPage(List<Route> routes) {
                                 .formatted(
                                         parameter.name(),
                                         parameter.header() ? " (header)" : "",
-                                        parameter.words(),
+                                        parameter.description(),
                                         parameter.values() instanceof Parameter.Text ? "" : parameter.values(),
-                                        parameter.standard() == null ? "" : "`" + parameter.standard() + "`")));
+                                        parameter.defaultValue() == null ? "" : "`" + parameter.defaultValue() + "`")));
     }
 
     String events() {
@@ -77,16 +73,16 @@ record HttpApiPage(List<Route> routes) {
                         .formatted(
                                 route.path(),
                                 event.name(),
-                                event.words(),
+                                event.description(),
                                 document == null ? "`{}`" : Schemas.name(document)));
             }
         }
-        return table("| watch | event | what it says | data |", rows.stream());
+        return table("| watch | event | description | data |", rows.stream());
     }
 
     String problems() {
         return table(
-                "| status | kind | when |",
+                "| status | kind | cause |",
                 Arrays.stream(ProblemKind.values())
                         .map(kind -> "| %d | `%s` | %s |".formatted(kind.status, kind.word(), kind.when)));
     }
@@ -115,20 +111,20 @@ record HttpApiPage(List<Route> routes) {
                                                 .collect(Collectors.joining(", ")))));
     }
 
-    /** A document with all that are inside it. */
+    /** Collects a document and all documents nested in it. */
     private static void collect(Class<?> document, Collection<Class<?>> all) {
         if (all.add(document)) {
             for (RecordComponent field : document.getRecordComponents()) {
-                Class<?> inside = inside(field);
-                if (inside != null) {
-                    collect(inside, all);
+                Class<?> nested = nested(field);
+                if (nested != null) {
+                    collect(nested, all);
                 }
             }
         }
     }
 
-    /** The document that a field is, or is a list of; null if it is something else. */
-    private static @Nullable Class<?> inside(RecordComponent field) {
+    /** Returns the document type of a field or of its elements, or null if it is not a document. */
+    private static @Nullable Class<?> nested(RecordComponent field) {
         Object type = field.getGenericType() instanceof ParameterizedType list
                 ? list.getActualTypeArguments()[0]
                 : field.getType();
@@ -136,10 +132,10 @@ record HttpApiPage(List<Route> routes) {
     }
 
     private static String field(RecordComponent field) {
-        Class<?> inside = inside(field);
-        String kind = inside == null
+        Class<?> nested = nested(field);
+        String kind = nested == null
                 ? ""
-                : " (" + (field.getType() == List.class ? "list of " : "") + Schemas.name(inside) + ")";
+                : " (" + (field.getType() == List.class ? "list of " : "") + Schemas.name(nested) + ")";
         return "`" + field.getName() + (Schemas.isRequired(field) ? "" : "?") + "`" + kind;
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The manual's pages about the API are made from its table of routes, which is bound to an agent. */
+/** The API reference and the OpenAPI description are generated from a running agent's routes. */
 class HttpApiPageTest {
     private static List<Route> routes = List.of();
 
@@ -19,18 +19,18 @@ class HttpApiPageTest {
     }
 
     @Test
-    void thePageHasEveryRequestAnswerEventAndProblem() throws IOException {
-        HttpApiPage made = new HttpApiPage(routes);
+    void theReferencePageIsCurrent() throws IOException {
+        HttpApiPage generated = new HttpApiPage(routes);
         Page page = Page.of("docs/reference/http-api.md");
-        page.mustHold("the requests", made.requests());
-        page.mustHold("the parameters", made.parameters());
-        page.mustHold("the documents", made.documents());
-        page.mustHold("the events", made.events());
-        page.mustHold("the problems", made.problems());
+        page.mustHold("the requests", generated.requests());
+        page.mustHold("the parameters", generated.parameters());
+        page.mustHold("the documents", generated.documents());
+        page.mustHold("the events", generated.events());
+        page.mustHold("the problems", generated.problems());
     }
 
     @Test
-    void theDescriptionForProgramsIsCurrent() throws IOException {
+    void theOpenApiDescriptionIsCurrent() throws IOException {
         Page.of("docs/openapi.yaml").mustBe(OpenApi.text(routes));
     }
 }

@@ -4,16 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.ConfigReader;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.Wire.Reply;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -21,51 +18,40 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** The API as a client sees it that writes its requests byte by byte. */
+/** Tests the server's HTTP handling with raw requests. */
 @Timeout(60)
 class HttpIT {
     private static final String HOST = "Host: localhost\r\n";
     private static final String LONG = "a".repeat(9_000);
 
-    private static final Sidecar SIDECAR = start();
+    private static final TestSwarm SWARM = new TestSwarm();
+    private static final Sidecar SIDECAR = SWARM.start("api: {health: '127.0.0.1:0', bodyMax: 1000B, hosts: [Murmur.Internal]}");
     private static final InetSocketAddress API =
             Objects.requireNonNull(SIDECAR.api()).bound();
 
-    private static Sidecar start() {
-        String yaml = """
-                agent: {bind: "127.0.0.1:0"}
-                api: {bind: "127.0.0.1:0", health: "127.0.0.1:0", bodyMax: 1000B, hosts: [Murmur.Internal]}
-                """;
-        Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-        try {
-            return Sidecar.start(ConfigReader.read("http.yaml", yaml, Map.of()), keyring, "test", List.of());
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     @AfterAll
     static void stop() {
-        SIDECAR.close();
+        SWARM.close();
     }
 
     /**
-     * A request and what it is answered.
+     * A request and its expected response.
      *
-     * @param line the first line, without the version, and headers if there are any
-     * @param tells a part of a header or of the body of the answer
+     * @param line the request line without the version
+     * @param expected a substring of the response's headers or body
      */
-    record Row(String line, String headers, String body, int code, String tells) {
-        private static Row get(String path, int code, String tells) {
-            return new Row("GET " + path, HOST, "", code, tells);
+    record Row(String line, String headers, String body, int code, String expected) {
+        private static Row get(String path, int code, String expected) {
+            return new Row("GET " + path, HOST, "", code, expected);
         }
 
-        private static Row with(String headers, int code, String tells) {
-            return new Row("GET /v1/version", headers, "", code, tells);
+        private static Row with(String headers, int code, String expected) {
+            return new Row("GET /v1/version", headers, "", code, expected);
         }
 
-        private static Row put(String headers, int code, String tells) {
-            return new Row("PUT /v1/entries/row", HOST + headers + "Content-Length: 3\r\n", "abc", code, tells);
+        private static Row put(String headers, int code, String expected) {
+            return new Row("PUT /v1/entries/row", HOST + headers + "Content-Length: 3\r\n", "abc", code, expected);
         }
 
         @Override
@@ -76,7 +62,7 @@ class HttpIT {
     }
 
     static final List<Row> ROWS = List.of(
-            // what a path can do
+            // methods
             new Row("HEAD /v1/health", HOST, "", 200, "content-type: application/json"),
             new Row("HEAD /v1/watch", HOST, "", 200, "text/event-stream"),
             new Row("HEAD /v1/nothing", HOST, "", 404, "application/problem+json"),
@@ -84,14 +70,14 @@ class HttpIT {
             new Row("OPTIONS *", HOST, "", 204, "PUT"),
             new Row("POST /v1/members", HOST, "", 405, "Allow: GET, HEAD, OPTIONS"),
             new Row("PUT /v1/watch", HOST, "", 405, "Allow: GET, HEAD, OPTIONS"),
-            new Row("GET *", HOST, "", 400, "the address makes no sense"),
-            // addresses
+            new Row("GET *", HOST, "", 400, "malformed request target"),
+            // request targets
             Row.get("http://127.0.0.1:7947/v1/version", 200, "\"version\""),
             Row.get("HTTP://localhost?x=1", 404, "no such path: /"),
             Row.get("http://evil.example/v1/version", 403, "api.hosts"),
-            Row.get("v1/version", 400, "the address makes no sense"),
+            Row.get("v1/version", 400, "malformed request target"),
             Row.get("/v1/entries?prefix=a;b&limit=1", 200, "entries"),
-            Row.get("/v1/entries?prefix=%zz", 400, "the address makes no sense"),
+            Row.get("/v1/entries?prefix=%zz", 400, "malformed request target"),
             Row.get("/v1/entries?prefix=" + LONG, 414, "address-size"),
             // hosts
             Row.with("", 400, "one Host"),
@@ -104,7 +90,7 @@ class HttpIT {
             Row.with("Host: rebound.example\r\n", 403, "api.hosts"),
             Row.with("Host: 127.0.0.1.example\r\n", 403, "api.hosts"),
             Row.with("Host: \r\n", 403, "api.hosts"),
-            // pages
+            // browsers
             Row.with(HOST + "Origin: null\r\n", 403, "other sites"),
             Row.with(HOST + "Sec-Fetch-Site: cross-site\r\n", 403, "other sites"),
             Row.with(HOST + "Sec-Fetch-Site: same-site\r\n", 403, "other sites"),
@@ -128,16 +114,16 @@ class HttpIT {
                     "3e9\r\n" + "x".repeat(1001) + "\r\n0\r\n\r\n",
                     413,
                     "body-size"),
-            new Row("PUT /v1/entries/a", HOST + "Transfer-Encoding: chunked\r\n", "zz\r\n", 400, "not HTTP"));
+            new Row("PUT /v1/entries/a", HOST + "Transfer-Encoding: chunked\r\n", "zz\r\n", 400, "malformed HTTP"));
 
     @ParameterizedTest
     @FieldSource("ROWS")
-    void everyRequestIsAnsweredAndEveryRefusalSaysWhy(Row row) throws IOException {
+    void respondsToEveryRequestAndExplainsEveryError(Row row) throws IOException {
         try (Wire wire = new Wire(API)) {
             wire.send(row.line + " HTTP/1.1\r\n" + row.headers + "\r\n" + row.body);
             Reply reply = wire.reply(row.line.startsWith("HEAD"));
             assertEquals(row.code, reply.code(), reply.toString());
-            assertTrue(reply.toString().contains(row.tells), reply.toString());
+            assertTrue(reply.toString().contains(row.expected), reply.toString());
             assertTrue(reply.header("Date").endsWith(" GMT"), reply.toString());
             if (row.code >= 400) {
                 assertEquals("application/problem+json", reply.header("Content-Type"));
@@ -146,7 +132,7 @@ class HttpIT {
     }
 
     @Test
-    void answersComeInTheOrderOfTheRequestsRefusalsAndWatchesIncluded() throws IOException {
+    void respondsToPipelinedRequestsInOrder() throws IOException {
         String version = "GET /v1/version HTTP/1.1\r\n" + HOST;
         try (Wire wire = new Wire(API)) {
             wire.send(version + "\r\n"
@@ -167,21 +153,21 @@ class HttpIT {
     }
 
     @Test
-    void aBodyThatIsTooLongIsRefusedAfterTheRequestsBeforeItAndEndsTheConnection() throws IOException {
+    void rejectsAnOversizedBodyInOrderAndClosesTheConnection() throws IOException {
         try (Wire wire = new Wire(API)) {
             wire.send("GET /v1/version HTTP/1.1\r\n" + HOST + "\r\n"
                     + "PUT /v1/entries/long HTTP/1.1\r\n" + HOST + "Content-Length: 5000\r\n\r\n" + "x".repeat(5000)
                     + "GET /v1/version HTTP/1.1\r\n" + HOST + "\r\n");
             assertEquals(200, wire.reply().code());
-            Reply refusal = wire.reply();
-            assertEquals(413, refusal.code());
-            assertEquals("close", refusal.header("Connection"));
+            Reply rejection = wire.reply();
+            assertEquals(413, rejection.code());
+            assertEquals("close", rejection.header("Connection"));
             assertTrue(wire.ended());
         }
     }
 
     @Test
-    void aBodyIsAskedForWhenItsRequestsTurnHasCome() throws IOException {
+    void sends100ContinueAfterEarlierResponses() throws IOException {
         try (Wire wire = new Wire(API)) {
             wire.send("GET /v1/version HTTP/1.1\r\n" + HOST + "\r\n"
                     + "PUT /v1/entries/expected HTTP/1.1\r\n" + HOST
@@ -194,7 +180,7 @@ class HttpIT {
     }
 
     @Test
-    void clientsOfHttp10AreToldWhetherTheConnectionLivesAndGetNoChunks() throws IOException {
+    void http10ClientsGetAConnectionHeaderAndNoChunks() throws IOException {
         try (Wire wire = new Wire(API)) {
             wire.send("GET /v1/version HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
             assertEquals("keep-alive", wire.reply().header("Connection"));
@@ -214,31 +200,31 @@ class HttpIT {
     }
 
     @Test
-    void whatIsNoHttpOfOursIsRefused() throws IOException {
-        for (String words : List.of("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "\0\1 nonsense\r\n\r\n")) {
+    void rejectsHttp2AndGarbage() throws IOException {
+        for (String input : List.of("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "\0\1 nonsense\r\n\r\n")) {
             try (Wire wire = new Wire(API)) {
-                wire.send(words);
-                assertEquals(words.startsWith("PRI") ? 505 : 400, wire.reply().code());
+                wire.send(input);
+                assertEquals(input.startsWith("PRI") ? 505 : 400, wire.reply().code());
                 assertTrue(wire.ended());
             }
         }
     }
 
     @Test
-    void theAddressForHealthTellsNothingElse() throws IOException {
+    void theHealthAddressServesOnlyHealth() throws IOException {
         ApiServer health = SIDECAR.health();
         assertNotNull(health);
         for (String path : List.of("/v1/health", "/v1/health/live", "/v1/health/ready")) {
-            assertEquals(200, ask(health, "GET " + path));
-            assertEquals(200, ask(health, "HEAD " + path));
-            assertEquals(405, ask(health, "PUT " + path));
+            assertEquals(200, status(health, "GET " + path));
+            assertEquals(200, status(health, "HEAD " + path));
+            assertEquals(405, status(health, "PUT " + path));
         }
         for (String path : List.of("/v1/members", "/v1/entries", "/v1/watch", "/")) {
-            assertEquals(404, ask(health, "GET " + path));
+            assertEquals(404, status(health, "GET " + path));
         }
     }
 
-    private static int ask(ApiServer server, String line) throws IOException {
+    private static int status(ApiServer server, String line) throws IOException {
         try (Wire wire = new Wire(server.bound())) {
             wire.send(line + " HTTP/1.1\r\n" + HOST + "\r\n");
             return wire.reply(line.startsWith("HEAD")).code();

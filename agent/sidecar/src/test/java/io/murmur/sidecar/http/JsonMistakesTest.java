@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Mistakes in JSON name their place, and nothing of Java. */
+/** JSON errors give a location and mention no Java internals. */
 class JsonMistakesTest {
     private static final Pattern JAVA =
             Pattern.compile("java\\.|murmur\\.|jackson|Feature|JsonToken|Source|Exception|`\\w");
@@ -27,7 +27,7 @@ class JsonMistakesTest {
 
     record Plan(List<Step> steps) {}
 
-    private static String mistake(String json) {
+    private static String error(String json) {
         return String.valueOf(assertThrows(JsonException.class, () -> Json.readStrictly(json, Plan.class))
                 .getMessage());
     }
@@ -38,35 +38,35 @@ class JsonMistakesTest {
             {"steps": [{"amount": 1e999999999}]}      | steps[0].amount must be a whole number
             {"steps": [{"amount": "many"}]}           | steps[0].amount must be a whole number
             {"steps": [{"amount": 99999999999999999999}]} | steps[0].amount is out of range
-            {"steps": [{"key": {"a": 1}}]}            | steps[0].key must be a text
+            {"steps": [{"key": {"a": 1}}]}            | steps[0].key must be a string
             {"steps": [{"key": "\\ud800"}]}           | steps[0].key must be valid Unicode, without unpaired surrogates
             {"steps": [{"last": "yes"}]}              | steps[0].last must be true or false
-            {"steps": [{"remarks": 1}]}               | steps[0] has the unknown field "remarks"; known are key, amount, last
-            {"step": []}                              | the document has the unknown field "step"; known are steps
+            {"steps": [{"remarks": 1}]}               | steps[0] has the unknown field "remarks"; allowed: key, amount, last
+            {"step": []}                              | the document has the unknown field "step"; allowed: steps
             {"steps": [7]}                            | steps[0] must be an object
             {"steps": {}}                             | steps must be an array
             []                                        | the document must be an object
             null                                      | the document must be an object
             ~ ~                                       | the document is empty
-            {"steps": [{                              | column 13: the document ends too early
-            {"steps": []} {}                          | column 15: a second document begins here
+            {"steps": [{                              | column 13: unexpected end of the document
+            {"steps": []} {}                          | column 15: unexpected content after the document
             {"steps": [], "steps": []}                | column 22: duplicate field 'steps'
             {"steps": [{"amount": NaN}]}              | column 26: non-standard token 'NaN'
             """)
-    void namesThePlaceAndWhatBelongsThere(String json, String message) {
-        assertEquals(message, mistake(json));
+    void reportsTheLocationAndTheExpectedType(String json, String message) {
+        assertEquals(message, error(json));
     }
 
     @Test
     void namesTheLineAndTheCharacterOfASyntaxError() {
-        String comma = mistake("{\n\"steps\": [],\n}");
+        String comma = error("{\n\"steps\": [],\n}");
         assertTrue(comma.startsWith("line 3, column 1: unexpected character '}'"), comma);
-        String space = mistake("{\"steps\":\u00A0[]}");
+        String space = error("{\"steps\":\u00A0[]}");
         assertTrue(space.startsWith("column 10: unexpected character U+00A0 NO-BREAK SPACE"), space);
     }
 
     @Test
-    void acceptsAWholeNumberWithAPointExactly() {
+    void parsesAnIntegralFloatExactly() {
         Plan plan = Json.readStrictly("{\"steps\":[{\"amount\":1250.0},{\"amount\":9007199254740993.0}]}", Plan.class);
         assertEquals(
                 List.of(1250L, 9007199254740993L),
@@ -74,7 +74,7 @@ class JsonMistakesTest {
     }
 
     @Test
-    void skipsAByteOrderMarkAndRefusesOtherEncodings() {
+    void honoursAByteOrderMarkAndRejectsOtherEncodings() {
         String json = "{\"steps\":[{\"key\":\"zürich\"}]}";
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
             Plan plan = Json.readStrictly(("\uFEFF" + json).getBytes(charset), Plan.class);
@@ -84,23 +84,23 @@ class JsonMistakesTest {
     }
 
     @Test
-    void noDamageToADocumentRevealsJava() {
-        String sound = "{\"steps\": [{\"key\": \"a\", \"amount\": 12, \"last\": true}, {\"key\": \"b\"}]}";
+    void noMutatedDocumentLeaksJavaInternals() {
+        String valid = "{\"steps\": [{\"key\": \"a\", \"amount\": 12, \"last\": true}, {\"key\": \"b\"}]}";
         String typos = "{}[]\":,'\\/#+-.0eN \n\t\u0001\u00A0\u201C";
         Random random = new Random(1);
         for (int i = 0; i < 5_000; i++) {
-            StringBuilder damaged = new StringBuilder(sound);
+            StringBuilder mutated = new StringBuilder(valid);
             for (int edits = 1 + random.nextInt(2); edits > 0; edits--) {
-                int at = random.nextInt(damaged.length());
-                damaged.replace(
+                int at = random.nextInt(mutated.length());
+                mutated.replace(
                         at, at + random.nextInt(4), String.valueOf(typos.charAt(random.nextInt(typos.length()))));
             }
             try {
-                var _ = Json.readStrictly(damaged.toString(), Plan.class);
+                var _ = Json.readStrictly(mutated.toString(), Plan.class);
             } catch (JsonException e) {
-                assertFalse(JAVA.matcher(String.valueOf(e.getMessage())).find(), damaged + " -> " + e.getMessage());
+                assertFalse(JAVA.matcher(String.valueOf(e.getMessage())).find(), mutated + " -> " + e.getMessage());
             }
         }
-        assertFalse(JAVA.matcher(mistake("{\"x\":" + "[".repeat(5_000))).find());
+        assertFalse(JAVA.matcher(error("{\"x\":" + "[".repeat(5_000))).find());
     }
 }

@@ -19,14 +19,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Makes {@code docs/openapi.yaml} from the table of routes: a description of the API for programs, as OpenAPI 3.1 has it. */
+/** Generates {@code docs/openapi.yaml}, in OpenAPI 3.1, from the routes. */
 final class OpenApi {
     private static final String ABOUT = """
-            What the workload beside an agent, and the command line, ask of it. `HEAD` is answered wherever `GET` is. \
-            Parameters that a path does not know are refused. Fields may be added to answers.""";
+            The API that applications and the command line use to talk to an agent. Every `GET` also supports `HEAD`. \
+            Unknown parameters are rejected. Later releases may add fields to responses.""";
     private static final String TOKEN = "token";
     private static final String TOKENS = """
-            Needed where the agent has `api.tokens`. An operation names the least role of the token: `read`, `write` or `admin`.""";
+            Required if the agent has `api.tokens`. Each operation lists the minimum role: `read`, `write` or `admin`.""";
     private static final Map<String, Object> BINARY =
             Map.of("schema", Ordered.map("type", "string", "format", "binary"));
     private static final String PROBLEM = "#/components/responses/Problem";
@@ -36,7 +36,7 @@ final class OpenApi {
 
     private OpenApi(List<Route> routes) {
         for (Route route : routes) {
-            @SuppressWarnings("unchecked") // only maps are put there
+            @SuppressWarnings("unchecked") // all values are maps
             Map<String, Object> path = (Map<String, Object>) paths.computeIfAbsent(route.path(), _ -> Ordered.map());
             path.put(route.method().toLowerCase(Locale.ROOT), operation(route));
         }
@@ -62,7 +62,7 @@ final class OpenApi {
                     @Override
                     public boolean needToQuoteName(String name) {
                         return super.needToQuoteName(name)
-                                || name.matches("\\d+"); // OpenAPI wants statuses to be texts
+                                || name.matches("\\d+"); // OpenAPI requires status codes to be strings
                     }
                 })
                 .build());
@@ -71,7 +71,7 @@ final class OpenApi {
     private Map<String, Object> document() {
         Map<String, Object> problem = Ordered.map(
                 "description",
-                "The request was refused.",
+                "The request failed.",
                 "content",
                 Map.of("application/problem+json", Map.of("schema", schemas.reference(Problem.class))));
         return Ordered.map(
@@ -103,16 +103,16 @@ final class OpenApi {
 
     private Map<String, Object> operation(Route route) {
         Map<String, Object> operation = Ordered.map("operationId", id(route), "summary", route.does());
-        List<Object> taken = new ArrayList<>();
+        List<Object> parameters = new ArrayList<>();
         if (route.path().contains("{")) {
             String name = route.path()
                     .substring(route.prefix().length() + 1, route.path().indexOf('}'));
-            taken.add(partOfThePath(route, name));
+            parameters.add(pathParameter(route, name));
         }
-        // Parameters of one name mean different things on different routes, so none is shared.
-        route.parameters().forEach(parameter -> taken.add(described(parameter)));
-        if (!taken.isEmpty()) {
-            operation.put("parameters", taken);
+        // A parameter name can mean different things on different routes, so none is shared.
+        route.parameters().forEach(parameter -> parameters.add(described(parameter)));
+        if (!parameters.isEmpty()) {
+            operation.put("parameters", parameters);
         }
         Class<?> body = route.reads();
         if (body != null) {
@@ -127,8 +127,8 @@ final class OpenApi {
                         ? List.of()
                         : List.of(
                                 Map.of(TOKEN, List.of(route.role().word())),
-                                Map.of())); // the second: an agent without tokens
-        operation.put("responses", answers(route));
+                                Map.of())); // the empty requirement: an agent without tokens
+        operation.put("responses", responses(route));
         return operation;
     }
 
@@ -144,7 +144,7 @@ final class OpenApi {
         return id.toString();
     }
 
-    private static Map<String, Object> partOfThePath(Route route, String name) {
+    private static Map<String, Object> pathParameter(Route route, String name) {
         return Ordered.map(
                 "name",
                 name,
@@ -163,13 +163,13 @@ final class OpenApi {
         return switch (path) {
             case "events/{name}" -> "The name of the event.";
             case "queries/{name}" -> "The name of the query.";
-            case "members/{id}" -> "The id of the member, as `GET /v1/members` shows it.";
-            case "keys/{id}" -> "The id of the swarm's key, as `GET /v1/keys` shows it.";
+            case "members/{id}" -> "The id of the member, as listed by `GET /v1/members`.";
+            case "keys/{id}" -> "The id of the swarm key, as listed by `GET /v1/keys`.";
             default ->
                 switch (path.substring(path.indexOf('{'))) {
-                    case "{key}" -> "The key. A `/` in it may be written as it is, or as `%2F`.";
+                    case "{key}" -> "The key. A `/` in it may be literal or encoded as `%2F`.";
                     case "{question}" ->
-                        "The id of the question, or as much of its beginning as no other question has.";
+                        "The id of the question, or a unique prefix of it.";
                     case "{service}" -> "The name of the service.";
                     case "{session}" -> "The id of the session.";
                     case "{restore}" -> "The id of the restore.";
@@ -183,13 +183,13 @@ final class OpenApi {
 
     private static Map<String, Object> described(Parameter parameter) {
         Map<String, Object> schema = switch (parameter.values()) {
-            case Choice(List<String> words) -> Ordered.map("type", "string", "enum", words);
+            case Choice(List<String> options) -> Ordered.map("type", "string", "enum", options);
             case Range(int min, int max) -> Ordered.map("type", "integer", "minimum", min, "maximum", max);
             case Parameter.Text _, Parameter.DurationRange _ -> Ordered.map("type", "string");
         };
-        String standard = parameter.standard();
-        if (standard != null) {
-            schema.put("default", parameter.values() instanceof Range ? (Object) Integer.valueOf(standard) : standard);
+        String defaultValue = parameter.defaultValue();
+        if (defaultValue != null) {
+            schema.put("default", parameter.values() instanceof Range ? (Object) Integer.valueOf(defaultValue) : defaultValue);
         }
         return Ordered.map(
                 "name",
@@ -199,45 +199,45 @@ final class OpenApi {
                 "required",
                 parameter.values() == Parameter.Text.REQUIRED,
                 "description",
-                parameter.words(),
+                parameter.description(),
                 "schema",
                 schema);
     }
 
-    // --- answers ---------------------------------------------------------------------------------------------------
+    // --- responses -------------------------------------------------------------------------------------------------
 
-    private Map<String, Object> answers(Route route) {
-        Map<String, Object> answers = new TreeMap<>();
-        for (Told told : route.told()) {
-            answers.put(String.valueOf(told.status()), answer(route, told.status()));
+    private Map<String, Object> responses(Route route) {
+        Map<String, Object> responses = new TreeMap<>();
+        for (Told declared : route.told()) {
+            responses.put(String.valueOf(declared.status()), response(route, declared.status()));
         }
-        Map<Integer, List<ProblemKind>> refusals = route.problems().stream()
+        Map<Integer, List<ProblemKind>> problems = route.problems().stream()
                 .collect(Collectors.groupingBy(kind -> kind.status, TreeMap::new, Collectors.toList()));
-        refusals.forEach((status, kinds) -> answers.put(String.valueOf(status), refusal(kinds)));
-        answers.put("default", Map.of("$ref", PROBLEM));
-        return answers;
+        problems.forEach((status, kinds) -> responses.put(String.valueOf(status), problemResponse(kinds)));
+        responses.put("default", Map.of("$ref", PROBLEM));
+        return responses;
     }
 
-    private Map<String, Object> answer(Route route, int status) {
+    private Map<String, Object> response(Route route, int status) {
         Map<String, Object> contents = Ordered.map();
-        for (Told told : route.told()) {
-            if (told.status() == status && !told.type().isEmpty()) {
-                contents.put(told.type(), content(route, told));
+        for (Told declared : route.told()) {
+            if (declared.status() == status && !declared.type().isEmpty()) {
+                contents.put(declared.type(), content(route, declared));
             }
         }
-        Map<String, Object> answer =
+        Map<String, Object> response =
                 Ordered.map("description", HttpResponseStatus.valueOf(status).reasonPhrase());
         if (!contents.isEmpty()) {
-            answer.put("content", contents);
+            response.put("content", contents);
         }
-        return answer;
+        return response;
     }
 
-    private Map<String, Object> content(Route route, Told told) {
-        Class<?> document = told.document();
+    private Map<String, Object> content(Route route, Told declared) {
+        Class<?> document = declared.document();
         if (document != null) {
             Map<String, Object> one = schemas.reference(document);
-            return Map.of("schema", told.list() ? Ordered.map("type", "array", "items", one) : one);
+            return Map.of("schema", declared.list() ? Ordered.map("type", "array", "items", one) : one);
         }
         return route.events().isEmpty()
                 ? BINARY
@@ -249,7 +249,7 @@ final class OpenApi {
     }
 
     private Map<String, Object> event(Event event) {
-        Map<String, Object> described = Ordered.map("event", event.name(), "description", event.words());
+        Map<String, Object> described = Ordered.map("event", event.name(), "description", event.description());
         Class<?> document = event.document();
         if (document != null) {
             described.put("data", schemas.reference(document));
@@ -257,10 +257,10 @@ final class OpenApi {
         return described;
     }
 
-    private static Map<String, Object> refusal(List<ProblemKind> kinds) {
-        String words = kinds.stream()
+    private static Map<String, Object> problemResponse(List<ProblemKind> kinds) {
+        String description = kinds.stream()
                 .map(kind -> "`" + kind.word() + "`: " + kind.title + ".")
                 .collect(Collectors.joining(" "));
-        return Ordered.map("$ref", PROBLEM, "description", words);
+        return Ordered.map("$ref", PROBLEM, "description", description);
     }
 }

@@ -24,9 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Other people's programs can read {@code docs/openapi.yaml}: it satisfies the schemas that the OpenAPI Initiative publishes, and
- * its references lead somewhere. The folder {@code openapi} of the tests' resources holds these schemas as published, under the
- * Apache License 2.0.
+ * {@code docs/openapi.yaml} conforms to the OpenAPI Initiative's schemas, and its references resolve. The test
+ * resources under {@code openapi} contain those schemas as published, under the Apache License 2.0.
  */
 class OpenApiTest {
     private static final String PUBLISHED = "https://spec.openapis.org/oas/";
@@ -40,33 +39,33 @@ class OpenApiTest {
         return Files.readString(Page.root().resolve("docs/openapi.yaml"));
     }
 
-    private static List<String> faults(String yaml) throws IOException {
-        List<String> faults = new ArrayList<>();
+    private static List<String> errors(String yaml) throws IOException {
+        List<String> errors = new ArrayList<>();
         for (Error error : OPEN_API.validate(yaml, InputFormat.YAML)) {
-            faults.add(error.toString());
+            errors.add(error.toString());
         }
         JsonNode document = new YAMLMapper().readTree(yaml);
         for (String reference : document.findValuesAsText("$ref")) {
             if (document.at(reference.substring(1)).isMissingNode()) {
-                faults.add("there is no " + reference);
+                errors.add("there is no " + reference);
             }
         }
         Set<String> ids = new HashSet<>();
         for (String id : document.findValuesAsText("operationId")) {
             if (!ids.add(id)) {
-                faults.add("two operations are called " + id);
+                errors.add("two operations are called " + id);
             }
         }
         document.get("paths")
                 .forEachEntry((path, operations) ->
-                        operations.forEachEntry((method, operation) -> generatorFaults(path, operation)
-                                .forEach(fault -> faults.add(method + " " + path + ": " + fault))));
-        return faults;
+                        operations.forEachEntry((method, operation) -> generatorErrors(path, operation)
+                                .forEach(error -> errors.add(method + " " + path + ": " + error))));
+        return errors;
     }
 
-    /** What the schemas allow, but makes client generators skip an operation or get it wrong. */
-    private static List<String> generatorFaults(String path, JsonNode operation) {
-        List<String> faults = new ArrayList<>();
+    /** Finds what the schemas allow but client generators skip or mistranslate. */
+    private static List<String> generatorErrors(String path, JsonNode operation) {
+        List<String> errors = new ArrayList<>();
         List<String> declared = operation
                 .path("parameters")
                 .valueStream()
@@ -76,30 +75,30 @@ class OpenApiTest {
         if (!declared.equals(Stream.of(path.split("/", -1))
                 .filter(part -> part.startsWith("{"))
                 .toList())) {
-            faults.add("has the path parameters " + declared);
+            errors.add("has the path parameters " + declared);
         }
         List<String> names = operation.path("parameters").findValuesAsText("name");
         if (Set.copyOf(names).size() < names.size()) {
-            faults.add("has two parameters of one name");
+            errors.add("has two parameters of one name");
         }
         if (operation.findValues("content").stream()
                 .flatMap(JsonNode::valueStream)
                 .anyMatch(body -> !body.has("schema"))) {
-            faults.add("has a body without a schema");
+            errors.add("has a body without a schema");
         }
         if (operation.path("summary").asText().matches(".*[Tt]he body.*") && !operation.has("requestBody")) {
-            faults.add("mentions a body, but declares none");
+            errors.add("mentions a body, but declares none");
         }
         JsonNode security = operation.path("security");
         if (!security.isEmpty() && security.valueStream().noneMatch(JsonNode::isEmpty)) {
-            faults.add("always requires a token");
+            errors.add("always requires a token");
         }
-        return faults;
+        return errors;
     }
 
     @Test
-    void theDescriptionForProgramsIsValid() throws IOException {
-        assertEquals(List.of(), faults(page()));
+    void theDescriptionIsValid() throws IOException {
+        assertEquals(List.of(), errors(page()));
     }
 
     @ParameterizedTest
@@ -114,10 +113,10 @@ class OpenApiTest {
         "'octet-stream:\\s+schema:', 'octet-stream:\n              x-schema:'",
         "- \\{}, '- {token: []}'",
     })
-    void faultsAreFound(String right, String wrong) throws IOException {
+    void detectsAnInvalidDescription(String right, String wrong) throws IOException {
         String page = page();
         String broken = page.replaceFirst(right, wrong);
         assertNotEquals(page, broken);
-        assertNotEquals(List.of(), faults(broken));
+        assertNotEquals(List.of(), errors(broken));
     }
 }

@@ -3,11 +3,11 @@ package io.murmur.sidecar.http;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Maps that keep their order, as the fields of a file that people read. */
+/** Builds insertion-ordered maps, so that generated files have a readable field order. */
 final class Ordered {
     private Ordered() {}
 
-    /** @param pairs a name, its value, the next name, and so on */
+    /** @param pairs alternating names and values */
     static Map<String, Object> map(Object... pairs) {
         Map<String, Object> map = new LinkedHashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {

@@ -14,29 +14,29 @@ class RequestGuardTest {
     private static final String PROGRAM = "curl/8.5.0";
     private static final String BROWSER = "Mozilla/5.0 (X11; Linux x86_64)";
 
-    private static void ask(RequestGuard gate, String host, String agent) throws ApiException {
+    private static void check(RequestGuard guard, String host, String agent) throws ApiException {
         FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/v1/version");
         request.headers().set("Host", host).set("User-Agent", agent);
-        gate.check(request, Target.of(request.uri()));
+        guard.check(request, Target.of(request.uri()));
     }
 
     @Test
-    void anExposedApiWithoutConfiguredNamesIsAskedByAnyNameButNotByBrowsers() {
-        RequestGuard gate = new RequestGuard(100, true, List::of);
-        assertDoesNotThrow(() -> ask(gate, "murmur.default.svc:7947", PROGRAM));
-        assertDoesNotThrow(() -> ask(gate, "10.1.2.3:7947", BROWSER));
-        assertThrows(ApiException.class, () -> ask(gate, "rebound.example", BROWSER));
+    void anExposedApiWithoutConfiguredHostsAcceptsAnyNameExceptFromBrowsers() {
+        RequestGuard guard = new RequestGuard(100, true, List::of);
+        assertDoesNotThrow(() -> check(guard, "murmur.default.svc:7947", PROGRAM));
+        assertDoesNotThrow(() -> check(guard, "10.1.2.3:7947", BROWSER));
+        assertThrows(ApiException.class, () -> check(guard, "rebound.example", BROWSER));
     }
 
     @Test
-    void namesThatAreConfiguredAreTheOnlyOnes() {
-        RequestGuard gate = new RequestGuard(100, true, () -> List.of("murmur.internal"));
-        assertDoesNotThrow(() -> ask(gate, "murmur.internal", BROWSER));
-        assertThrows(ApiException.class, () -> ask(gate, "other.internal", PROGRAM));
+    void acceptsOnlyTheConfiguredHostNames() {
+        RequestGuard guard = new RequestGuard(100, true, () -> List.of("murmur.internal"));
+        assertDoesNotThrow(() -> check(guard, "murmur.internal", BROWSER));
+        assertThrows(ApiException.class, () -> check(guard, "other.internal", PROGRAM));
     }
 
     @Test
-    void anApiThatIsNotExposedIsAskedFromThisMachineOnly() {
-        assertThrows(ApiException.class, () -> ask(new RequestGuard(100, false, List::of), "murmur.internal", PROGRAM));
+    void anUnexposedApiRejectsUnknownHostNames() {
+        assertThrows(ApiException.class, () -> check(new RequestGuard(100, false, List::of), "murmur.internal", PROGRAM));
     }
 }

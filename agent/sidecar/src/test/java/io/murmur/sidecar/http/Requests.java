@@ -16,9 +16,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an application asks of its agent, over HTTP.
+ * An HTTP client for tests. It checks responses against the {@link Contract}.
  *
- * @param address where the agent's API is
+ * @param address the address of the agent's API
  */
 public record Requests(InetSocketAddress address) {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -62,12 +62,12 @@ public record Requests(InetSocketAddress address) {
         return new Events(HTTP, request(path), lastId);
     }
 
-    /** What the agent's state hashes to. */
+    /** Returns the agent's state root. */
     public String root() throws IOException, InterruptedException {
         return Json.read(get("/v1/health").body(), HealthDocument.class).root();
     }
 
-    /** A refusal is a problem document, and says why. */
+    /** Asserts that the response is a problem document with this status, and returns it. */
     public static Problem assertProblem(int status, HttpResponse<String> response) {
         assertEquals(status, response.statusCode(), response.body());
         assertEquals(

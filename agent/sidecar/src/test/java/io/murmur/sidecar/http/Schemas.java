@@ -9,35 +9,34 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** JSON Schemas of the documents that the API answers, each made from its record and the record's comment. */
+/** Generates the JSON Schemas of the API's documents from their records and Javadoc. */
 final class Schemas {
     private static final String SUFFIX = "Document";
 
     private final Comments comments = new Comments();
-    private final Map<String, Object> made = new TreeMap<>();
+    private final Map<String, Object> generated = new TreeMap<>();
 
-    /** What a document is called in the manual. */
+    /** Returns the name of a document in the manual. */
     static String name(Class<?> document) {
         String name = document.getSimpleName();
         return name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
     }
 
-    /** Whether a field is always there. */
     static boolean isRequired(RecordComponent field) {
         return !field.getAnnotatedType().isAnnotationPresent(Nullable.class);
     }
 
-    /** The schemas of all documents that were referred to, by their names. */
+    /** Returns the schemas of all referenced documents, by name. */
     Map<String, Object> all() {
-        return made;
+        return generated;
     }
 
-    /** Refers to the schema of a document, which is made if need be. */
+    /** Returns a reference to a document's schema, generating the schema on first use. */
     Map<String, Object> reference(Class<?> document) {
         String name = name(document);
-        if (!made.containsKey(name)) {
-            made.put(name, Map.of());
-            made.put(name, schema(document));
+        if (!generated.containsKey(name)) {
+            generated.put(name, Map.of());
+            generated.put(name, schema(document));
         }
         return Map.of("$ref", "#/components/schemas/" + name);
     }

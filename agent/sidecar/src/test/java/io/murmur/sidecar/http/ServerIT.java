@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What holds of every answer, whatever it is. */
+/** Server behaviour that is independent of any route. */
 @Timeout(60)
 class ServerIT {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
@@ -23,25 +23,25 @@ class ServerIT {
     private volatile boolean spinning = true;
 
     private Listener listener(Route... routes) throws Exception {
-        return new Listener("api.bind", ANY, service(routes));
+        return new Listener("api.bind", ANY, context(routes));
     }
 
-    private ServerContext service(Route... routes) {
+    private ServerContext context(Route... routes) {
         RouteTable table = new RouteTable(List.of(routes));
-        RequestGuard gate = new RequestGuard(100, false, List::of);
+        RequestGuard guard = new RequestGuard(100, false, List::of);
         return new ServerContext(
-                table, gate, Access.OPEN, 100, BodyBudget.fitting(100), new Watchers(1), threads, null);
+                table, guard, Access.OPEN, 100, BodyBudget.fitting(100), new Watchers(1), threads, null);
     }
 
-    /** Ends connections after a moment of silence. */
-    private Listener impatient(Route... routes) throws Exception {
-        return new Listener("api.bind", ANY, service(routes), Duration.ofMillis(500));
+    /** Returns a listener with a short idle timeout. */
+    private Listener withShortIdleTimeout(Route... routes) throws Exception {
+        return new Listener("api.bind", ANY, context(routes), Duration.ofMillis(500));
     }
 
-    /** Answers when it is told to. */
-    private static Route slow(CountDownLatch begun, CountDownLatch end) {
-        return Route.get("/slow", question -> {
-            begun.countDown();
+    /** Returns a route that blocks until {@code end} is released. */
+    private static Route slow(CountDownLatch started, CountDownLatch end) {
+        return Route.get("/slow", _ -> {
+            started.countDown();
             try {
                 end.await();
             } catch (InterruptedException e) {
@@ -51,7 +51,7 @@ class ServerIT {
         });
     }
 
-    private static Wire ask(Listener listener, String path) throws IOException {
+    private static Wire get(Listener listener, String path) throws IOException {
         Wire wire = new Wire(listener.bound());
         wire.send("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
         return wire;
@@ -64,13 +64,13 @@ class ServerIT {
     }
 
     @Test
-    void anAnswerThatFailsWithAnErrorIsA500AndTheConnectionGoesOn() throws Exception {
-        Route failing = Route.get("/failing", question -> {
+    void aHandlerErrorIsA500AndKeepsTheConnectionOpen() throws Exception {
+        Route failing = Route.get("/failing", _ -> {
             throw new StackOverflowError("as deep as it goes");
         });
-        Route fine = Route.get("/fine", question -> ApiResponse.json(200, List.of()));
+        Route fine = Route.get("/fine", _ -> ApiResponse.json(200, List.of()));
         try (Listener listener = listener(failing, fine);
-                Wire wire = ask(listener, "/failing")) {
+                Wire wire = get(listener, "/failing")) {
             assertEquals(500, wire.reply().code());
             wire.send("GET /fine HTTP/1.1\r\nHost: localhost\r\n\r\n");
             assertEquals(200, wire.reply().code());
@@ -78,24 +78,24 @@ class ServerIT {
     }
 
     @Test
-    void healthDoesNotWaitForAnswersThatKeepEveryProcessorBusy() throws Exception {
+    void healthRespondsWhileHandlersOccupyEveryProcessor() throws Exception {
         int busy = 2 * Runtime.getRuntime().availableProcessors();
-        CountDownLatch begun = new CountDownLatch(1);
-        Route slow = Route.get("/slow", question -> {
-            begun.countDown();
+        CountDownLatch started = new CountDownLatch(1);
+        Route slow = Route.get("/slow", _ -> {
+            started.countDown();
             while (spinning) {
                 Thread.onSpinWait();
             }
             return ApiResponse.json(200, List.of());
         });
-        Route health = Route.get(Route.HEALTH, question -> ApiResponse.json(200, List.of()));
+        Route health = Route.get(Route.HEALTH, _ -> ApiResponse.json(200, List.of()));
         List<Wire> waiting = new ArrayList<>();
         try (Listener listener = listener(slow, health)) {
             for (int i = 0; i < busy; i++) {
-                waiting.add(ask(listener, "/slow"));
+                waiting.add(get(listener, "/slow"));
             }
-            begun.await();
-            try (Wire wire = ask(listener, Route.HEALTH)) {
+            started.await();
+            try (Wire wire = get(listener, Route.HEALTH)) {
                 assertEquals(200, wire.reply().code());
             }
             assertTrue(spinning);
@@ -108,13 +108,13 @@ class ServerIT {
     }
 
     @Test
-    void aConnectionThatWaitsForItsAnswerIsNotIdle() throws Exception {
-        CountDownLatch begun = new CountDownLatch(1);
+    void aConnectionWithAPendingResponseDoesNotTimeOut() throws Exception {
+        CountDownLatch started = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
-        Route fine = Route.get("/fine", question -> ApiResponse.json(200, List.of()));
-        try (Listener listener = impatient(slow(begun, end), fine);
-                Wire waiting = ask(listener, "/slow")) {
-            begun.await();
+        Route fine = Route.get("/fine", _ -> ApiResponse.json(200, List.of()));
+        try (Listener listener = withShortIdleTimeout(slow(started, end), fine);
+                Wire waiting = get(listener, "/slow")) {
+            started.await();
             for (int i = 0; i < 2; i++) {
                 try (Wire idle = new Wire(listener.bound())) {
                     assertTrue(idle.ended());
@@ -132,12 +132,12 @@ class ServerIT {
     }
 
     @Test
-    void aClientThatWentAwayBeforeItsAnswerIsNoticed() throws Exception {
-        CountDownLatch begun = new CountDownLatch(1);
+    void detectsADisconnectWhileAResponseIsPending() throws Exception {
+        CountDownLatch started = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
-        try (Listener listener = impatient(slow(begun, end));
-                Wire gone = ask(listener, "/slow")) {
-            begun.await();
+        try (Listener listener = withShortIdleTimeout(slow(started, end));
+                Wire gone = get(listener, "/slow")) {
+            started.await();
             gone.finish();
             assertTrue(gone.ended());
             end.countDown();
@@ -147,12 +147,12 @@ class ServerIT {
     }
 
     @Test
-    void anAddressThatIsTakenIsNamedWithItsKnob() throws Exception {
+    void namesTheSettingOfAnAddressThatIsInUse() throws Exception {
         try (Listener listener = listener()) {
             HostPort taken = new HostPort("127.0.0.1", listener.bound().getPort());
-            ServerContext service = service();
+            ServerContext context = context();
             String message = String.valueOf(
-                    assertThrows(IllegalArgumentException.class, () -> new Listener("api.health", taken, service))
+                    assertThrows(IllegalArgumentException.class, () -> new Listener("api.health", taken, context))
                             .getMessage());
             assertTrue(message.startsWith("api.health: cannot listen at 127.0.0.1:" + taken.port()), message);
         }

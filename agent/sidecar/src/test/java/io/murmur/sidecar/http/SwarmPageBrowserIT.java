@@ -3,38 +3,33 @@ package io.murmur.sidecar.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.sidecar.testing.TestSwarm;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.access.Tokens;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page of the swarm in a real browser. */
+/** The swarm's web page in a real browser. */
 @Timeout(180)
 class SwarmPageBrowserIT {
     private static final String MARKUP = "<img src=x onerror=document.title=1>";
     private static final String HEADLINE = "document.getElementById('headline').textContent";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    private Sidecar agent(String token) throws Exception {
-        Path tokens = Files.writeString(folder.resolve("tokens"), Tokens.line("will", AccessRole.WRITE, token));
-        String yaml = "{agent: {bind: \"127.0.0.1:0\", name: '" + MARKUP + "'}, api: {bind: \"127.0.0.1:0\", tokens: '"
-                + tokens + "'}}";
-        Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-        return Sidecar.start(ConfigReader.read("page.yaml", yaml, Map.of()), keyring, "test", List.of());
+    private Sidecar agent(TestSwarm swarm, String token) throws Exception {
+        Path tokens = Files.writeString(directory.resolve("tokens"), Tokens.line("will", AccessRole.WRITE, token));
+        return swarm.start("{agent: {name: '" + MARKUP + "'}, api: {tokens: '" + tokens + "'}}");
     }
 
     private static void put(Requests api, String token, String key, String value) throws Exception {
@@ -47,8 +42,9 @@ class SwarmPageBrowserIT {
     @Test
     void aPersonWithATokenReadsProvesAndWritesByKeyboardAlone() throws Exception {
         String token = Tokens.make(new SecureRandom());
-        try (Sidecar agent = agent(token);
-                Chromium browser = new Chromium(folder)) {
+        try (TestSwarm swarm = new TestSwarm();
+                Chromium browser = new Chromium(directory)) {
+            Sidecar agent = agent(swarm, token);
             Requests api = Requests.to(agent);
             put(api, token, "%3Cb%3Ebold%3C%2Fb%3E", MARKUP);
             browser.show(360, 780, true);
@@ -62,18 +58,18 @@ class SwarmPageBrowserIT {
             agent.services().retag(tags -> tags.with("role", "db")).join();
             browser.await("document.querySelector('#members tbody')?.textContent.includes('role=db')");
 
-            browser.look("document.getElementById('prefix').focus()");
+            browser.evaluate("document.getElementById('prefix').focus()");
             for (int i = 0; i < 2; i++) {
-                browser.press("Tab"); // over the list, which scrolls, to its first key
+                browser.press("Tab"); // past the scrollable list to its first key
             }
             browser.press("Enter");
             browser.await("document.querySelector('#keys dl')?.textContent.includes('present under the swarm root')");
             assertEquals(
                     MARKUP,
-                    browser.look("document.querySelector('#keys pre').textContent")
+                    browser.evaluate("document.querySelector('#keys pre').textContent")
                             .asText());
 
-            browser.look("document.getElementById('value').select()");
+            browser.evaluate("document.getElementById('value').select()");
             browser.type("plain");
             browser.press("Tab");
             browser.press("Enter");
@@ -81,17 +77,17 @@ class SwarmPageBrowserIT {
             browser.await("document.querySelector('#writes tbody')?.textContent.includes('plain')");
 
             assertEquals(
-                    360, browser.look("document.documentElement.scrollWidth").asInt(), "nothing sticks out");
-            assertEquals(0, browser.look("document.images.length").asInt(), "texts stay texts");
-            assertEquals(MARKUP + " · Murmur", browser.look("document.title").asText());
+                    360, browser.evaluate("document.documentElement.scrollWidth").asInt(), "no horizontal overflow");
+            assertEquals(0, browser.evaluate("document.images.length").asInt(), "markup is not interpreted");
+            assertEquals(MARKUP + " · Murmur", browser.evaluate("document.title").asText());
             assertEquals(List.of(), browser.faults());
         }
     }
 
     @Test
-    void aThousandMembersAreDrawnWhileTheyChangeAndADeathIsToldWithWhatToDo() throws Exception {
+    void drawsAThousandChangingMembersAndShowsTheRemedyForADeadOne() throws Exception {
         try (SyntheticSwarm swarm = new SyntheticSwarm(0, 1_000);
-                Chromium browser = new Chromium(folder)) {
+                Chromium browser = new Chromium(directory)) {
             browser.show(1200, 900, false);
             swarm.change(100);
             browser.open(swarm.address());
@@ -99,7 +95,7 @@ class SwarmPageBrowserIT {
             browser.await("document.querySelector('#writes tbody')?.rows.length === 8");
             swarm.kill(7);
             browser.await(HEADLINE + " === '999 members are alive, and 1 is dead'");
-            JsonNode todo = browser.look("document.querySelector('#troubles code').textContent");
+            JsonNode todo = browser.evaluate("document.querySelector('#troubles code').textContent");
             assertTrue(todo.asText().startsWith("murmur forget agent-7 --api http://127.0.0.1:"), todo.toString());
             browser.await("""
                     (() => {

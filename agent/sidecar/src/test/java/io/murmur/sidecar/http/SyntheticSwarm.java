@@ -35,12 +35,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows the page a swarm of any size. The members are made up; the server, the documents and the watch are those of an agent.
+ * Serves the web page for a swarm of any size. The members are synthetic; the server, documents and watch are the real
+ * ones.
  */
 final class SyntheticSwarm implements AutoCloseable {
     private static final long LOOPBACK = 0x0000_FFFF_7F00_0001L;
     private static final int KEYS = 500;
-    /** One of so many changes is that of a member, the others are writes. */
+    /** One change in this many affects a member; the others are writes. */
     private static final int WRITES_A_MEMBER = 10;
 
     private static final int SUSPECTS = 5;
@@ -131,7 +132,7 @@ final class SyntheticSwarm implements AutoCloseable {
         return new HealthDocument(true, true, "ready", members.size(), KEYS, "", "", "ok", List.of());
     }
 
-    /** Has the swarm change so often from now on. */
+    /** Starts generating changes at this rate. */
     void change(int perSecond) {
         var _ = clock.scheduleAtFixedRate(
                 this::change, 0, TimeUnit.SECONDS.toNanos(1) / perSecond, TimeUnit.NANOSECONDS);
@@ -140,7 +141,7 @@ final class SyntheticSwarm implements AutoCloseable {
     private synchronized void change() {
         Member member = members.get(1 + random.nextInt(members.size() - 1));
         if (random.nextInt(WRITES_A_MEMBER) == 0) {
-            doubt(suspects.size() < SUSPECTS ? members.indexOf(member) : suspects.remove());
+            toggleSuspicion(suspects.size() < SUSPECTS ? members.indexOf(member) : suspects.remove());
         } else {
             byte[] key = ("load/" + random.nextInt(KEYS)).getBytes(StandardCharsets.UTF_8);
             byte[] value = Long.toString(random.nextLong()).getBytes(StandardCharsets.UTF_8);
@@ -151,8 +152,8 @@ final class SyntheticSwarm implements AutoCloseable {
         feed.shown();
     }
 
-    /** Has a live member be suspected, or a suspected one refute that. */
-    private void doubt(int number) {
+    /** Suspects a live member, or has a suspect one refute the suspicion. */
+    private void toggleSuspicion(int number) {
         Member member = members.get(number);
         boolean live = member.status() == Status.ALIVE;
         if (live) {
@@ -162,7 +163,6 @@ final class SyntheticSwarm implements AutoCloseable {
         feed.event(new Event.MemberChanged(members.get(number), member.status()));
     }
 
-    /** Has a member die. */
     synchronized void kill(int number) {
         Member member = members.get(number);
         members.set(number, member.with(Status.DEAD));
@@ -177,13 +177,13 @@ final class SyntheticSwarm implements AutoCloseable {
         threads.close();
     }
 
-    /** Serves the page for a while, to look at: the port, the members, the changes a second and the minutes. */
-    public static void main(String... words) throws Exception {
-        try (SyntheticSwarm swarm = new SyntheticSwarm(Integer.parseInt(words[0]), Integer.parseInt(words[1]))) {
-            swarm.change(Integer.parseInt(words[2]));
+    /** Serves the page for manual inspection. Arguments: port, members, changes per second, minutes. */
+    public static void main(String... args) throws Exception {
+        try (SyntheticSwarm swarm = new SyntheticSwarm(Integer.parseInt(args[0]), Integer.parseInt(args[1]))) {
+            swarm.change(Integer.parseInt(args[2]));
             System.out.println(swarm.address());
             var _ = new CountDownLatch(1)
-                    .await(Duration.ofMinutes(Long.parseLong(words[3])).toSeconds(), TimeUnit.SECONDS);
+                    .await(Duration.ofMinutes(Long.parseLong(args[3])).toSeconds(), TimeUnit.SECONDS);
         }
     }
 }

@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.ConfigReader;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.access.Tokens;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -18,32 +17,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An agent that asks for tokens. */
+/** An agent that requires tokens. */
 @Timeout(60)
 class TokensIT {
     private static final SecureRandom RANDOM = new SecureRandom();
 
+    private final TestSwarm swarm = new TestSwarm();
     private final String reader = Tokens.make(RANDOM);
     private final String writer = Tokens.make(RANDOM);
     private final String admin = Tokens.make(RANDOM);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Path file = Path.of("");
-    private Sidecar agent;
     private Requests api;
 
     @BeforeEach
     void start() throws Exception {
-        file = folder.resolve("tokens");
+        file = directory.resolve("tokens");
         Files.writeString(
                 file,
                 String.join(
@@ -53,85 +51,82 @@ class TokensIT {
                         "",
                         Tokens.line("will", AccessRole.WRITE, writer),
                         Tokens.line("anna", AccessRole.ADMIN, admin)));
-        agent = start(file);
-        api = Requests.to(agent);
+        api = Requests.to(start(file));
     }
 
-    private static Sidecar start(Path tokens) throws Exception {
-        String yaml = "{agent: {bind: \"127.0.0.1:0\"}, api: {bind: \"127.0.0.1:0\", tokens: '" + tokens + "'}}";
-        Keyring keyring = Keyring.of("it", List.of(Keyring.generate(RANDOM)));
-        return Sidecar.start(ConfigReader.read("tokens.yaml", yaml, Map.of()), keyring, "test", List.of());
+    private Sidecar start(Path tokens) {
+        return swarm.start("api: {tokens: '" + tokens + "'}");
     }
 
     @AfterEach
     void stop() {
-        agent.close();
+        swarm.close();
     }
 
-    private HttpResponse<String> ask(String token, String method, String path) throws Exception {
+    private HttpResponse<String> send(String token, String method, String path) throws Exception {
         HttpRequest.Builder request = api.request(path)
                 .method(method, method.equals("PUT") ? BodyPublishers.ofString("value") : BodyPublishers.noBody());
         return api.send(token.isEmpty() ? request : request.header("Authorization", "Bearer " + token));
     }
 
     private int code(String token, String method, String path) throws Exception {
-        return ask(token, method, path).statusCode();
+        return send(token, method, path).statusCode();
     }
 
     @Test
-    void eachRoleMayDoWhatItIsFor() throws Exception {
+    void enforcesEachRole() throws Exception {
         assertEquals(200, code(reader, "GET", "/v1/entries"));
         assertEquals(200, code(writer, "GET", "/v1/members"));
         assertEquals(200, code(writer, "PUT", "/v1/entries/a"));
         assertEquals(200, code(reader, "GET", "/v1/entries/a"));
         assertEquals(200, code(admin, "DELETE", "/v1/entries/a"));
         assertEquals(404, code(admin, "DELETE", "/v1/members/0"), "there is no such member");
-        Problem problem = assertProblem(403, ask(reader, "PUT", "/v1/entries/a"));
+        Problem problem = assertProblem(403, send(reader, "PUT", "/v1/entries/a"));
         assertEquals("urn:murmur:problem:role", problem.type());
         assertEquals("it needs the role write, and rita has read", problem.detail());
-        HttpResponse<String> refused = ask(reader, "DELETE", "/v1/entries/a");
-        assertProblem(403, refused);
+        HttpResponse<String> forbidden = send(reader, "DELETE", "/v1/entries/a");
+        assertProblem(403, forbidden);
         assertEquals(
                 List.of("Bearer error=\"insufficient_scope\""),
-                refused.headers().allValues("WWW-Authenticate"));
-        assertProblem(403, ask(writer, "DELETE", "/v1/members/0"));
-        assertProblem(403, ask(writer, "POST", "/v1/epoch"));
+                forbidden.headers().allValues("WWW-Authenticate"));
+        assertProblem(403, send(writer, "DELETE", "/v1/members/0"));
+        assertProblem(403, send(writer, "POST", "/v1/epoch"));
         assertEquals(404, code(reader, "GET", "/v1/nothing"));
     }
 
     @Test
-    void strangersLearnNothingButWhetherTheAgentIsWell() throws Exception {
+    void anonymousCallersCanOnlyCheckHealth() throws Exception {
         for (String path : List.of("/v1/health", "/v1/health/live", "/v1/health/ready")) {
             assertEquals(200, code("", "GET", path));
         }
         for (String token : List.of("", "wrong", reader + "x", reader.substring(1), "murmur_")) {
             for (String path : List.of("/v1/entries", "/v1/entries/a", "/v1/version", "/v1/watch", "/v1/nothing")) {
-                HttpResponse<String> answer = ask(token, "GET", path);
+                HttpResponse<String> response = send(token, "GET", path);
                 assertEquals(
-                        "urn:murmur:problem:token", assertProblem(401, answer).type());
+                        "urn:murmur:problem:token", assertProblem(401, response).type());
                 assertEquals(
                         token.isEmpty() ? "Bearer" : "Bearer error=\"invalid_token\"",
-                        answer.headers().firstValue("WWW-Authenticate").orElse(""));
+                        response.headers().firstValue("WWW-Authenticate").orElse(""));
             }
-            assertProblem(401, ask(token, "PUT", "/v1/entries/a"));
+            assertProblem(401, send(token, "PUT", "/v1/entries/a"));
         }
         assertEquals(404, code(reader, "GET", "/v1/entries/a"));
     }
 
     @Test
-    void aTokenThatIsTakenAwayEndsItsWatchToo() throws Exception {
+    void revokingATokenClosesItsWatch() throws Exception {
         try (Wire wire = new Wire(api.address())) {
             wire.send("GET /v1/watch HTTP/1.1\r\nHost: localhost\r\nAuthorization: bearer " + reader + "\r\n\r\n");
             assertEquals("HTTP/1.1 200 OK", wire.line());
             Files.writeString(file, Tokens.line("anna", AccessRole.ADMIN, admin));
             assertTrue(wire.toItsEnd().startsWith("date: "));
         }
-        assertProblem(401, ask(reader, "GET", "/v1/entries"));
+        assertProblem(401, send(reader, "GET", "/v1/entries"));
         assertEquals(200, code(admin, "GET", "/v1/entries"));
     }
 
     @Test
-    void aStrangerIsRefusedBeforeItsBodyIsRead() throws IOException {
+    void rejectsAnAnonymousRequestBeforeReadingItsBody() throws IOException {
         try (Wire wire = new Wire(api.address())) {
             wire.send("PUT /v1/entries/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1000\r\n\r\n");
             Wire.Reply reply = wire.reply();
@@ -141,16 +136,16 @@ class TokensIT {
     }
 
     @Test
-    void anAgentDoesNotStartWithTokensThatItCannotRead() throws Exception {
-        Path wrong = folder.resolve("wrong");
-        assertTrue(refused(wrong).contains("there is no file " + wrong));
+    void anAgentDoesNotStartWithAnInvalidTokenFile() throws Exception {
+        Path wrong = directory.resolve("wrong");
+        assertTrue(startError(wrong).contains(wrong + " does not exist"));
         Files.writeString(wrong, "rita read " + reader + "\n");
-        String why = refused(wrong);
-        assertTrue(why.startsWith("api.tokens: " + wrong + ":1: expected NAME ROLE HASH"), why);
-        assertTrue(!why.contains(reader), "a secret must not get into a log");
+        String message = startError(wrong);
+        assertTrue(message.startsWith("api.tokens: " + wrong + ":1: expected NAME ROLE HASH"), message);
+        assertTrue(!message.contains(reader), "a secret must not get into a log");
     }
 
-    private static String refused(Path tokens) {
+    private String startError(Path tokens) {
         return String.valueOf(assertThrows(IllegalArgumentException.class, () -> start(tokens))
                 .getMessage());
     }

@@ -11,24 +11,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A client that writes bytes and reads answers, and knows no more of HTTP than a test needs. */
+/** A minimal HTTP client that sends raw bytes. */
 final class Wire implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Socket socket;
 
-    /** What came back: the first line, the headers and the body, taken apart where the answer says that it ends. */
+    /** A response: its status line, headers and body. */
     record Reply(String status, List<String> headers, String body) {
         int code() {
             return Integer.parseInt(status.split(" ", -1)[1]);
         }
 
-        /** The value of a header; empty where there is none. */
+        /** Returns the value of a header, or an empty string. */
         String header(String name) {
-            String begins = name.toLowerCase(Locale.ROOT) + ": ";
+            String prefix = name.toLowerCase(Locale.ROOT) + ": ";
             return headers.stream()
-                    .filter(line -> line.toLowerCase(Locale.ROOT).startsWith(begins))
-                    .map(line -> line.substring(begins.length()))
+                    .filter(line -> line.toLowerCase(Locale.ROOT).startsWith(prefix))
+                    .map(line -> line.substring(prefix.length()))
                     .findFirst()
                     .orElse("");
         }
@@ -36,16 +36,16 @@ final class Wire implements AutoCloseable {
 
     Wire(InetSocketAddress api) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), api.getPort());
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
     }
 
-    /** Sends text, a byte for each character. */
+    /** Sends text, one byte per character. */
     void send(String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
         socket.getOutputStream().flush();
     }
 
-    /** The next answer with a length, or what came until the connection ended. */
+    /** Reads the next response. Without a {@code Content-Length}, its body extends to the end of the stream. */
     Reply reply(boolean head) throws IOException {
         String status = line();
         List<String> headers = new ArrayList<>();
@@ -67,7 +67,7 @@ final class Wire implements AutoCloseable {
         return reply(false);
     }
 
-    /** Up to the end of a line, without it. */
+    /** Reads a line, without its terminator. */
     String line() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         InputStream in = socket.getInputStream();
@@ -80,17 +80,17 @@ final class Wire implements AutoCloseable {
         return line.toString(StandardCharsets.ISO_8859_1).stripTrailing();
     }
 
-    /** All that comes until the peer ends the connection. */
+    /** Reads until the peer closes the connection. */
     String toItsEnd() throws IOException {
         return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
     }
 
-    /** Tells the peer that nothing more will be sent. */
+    /** Half-closes the connection. */
     void finish() throws IOException {
         socket.shutdownOutput();
     }
 
-    /** Whether the peer has ended the connection, once it has sent nothing more. */
+    /** Blocks for the next byte, and returns whether the stream has ended instead. */
     boolean ended() throws IOException {
         return socket.getInputStream().read() < 0;
     }

@@ -4,9 +4,7 @@ import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
-import io.murmur.config.ConfigDuration;
-import io.murmur.config.HostPort;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
@@ -14,46 +12,23 @@ import io.murmur.sidecar.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.kv.BatchDocuments.WrittenDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
-import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** Several writes in one request, and keys that begin alike. */
+/** Batch writes and bulk deletes. */
 class BatchIT {
-    private static Sidecar sidecar = start();
-    private static Requests api = Requests.to(sidecar);
+    private static final TestSwarm SWARM = new TestSwarm();
+    private static Requests api = Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
 
-    private static Sidecar start() {
-        Config config = Config.DEFAULT
-                .with(new Config.Agent(
-                        "it", new HostPort("127.0.0.1", 0), "", List.of(), ConfigDuration.parse("100ms")))
-                .with(new Config.Api(
-                        true,
-                        new HostPort("127.0.0.1", 0),
-                        false,
-                        Config.DEFAULT.api().bodyMax(),
-                        ConfigDuration.parse("1s"),
-                        16,
-                        2,
-                        ConfigDuration.parse("15s")));
-        try {
-            Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-            return Sidecar.start(config, keyring, "test", List.of());
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     @AfterAll
     static void stop() {
-        sidecar.leave();
+        SWARM.close();
     }
 
     private static HttpResponse<String> post(String... changes) throws IOException, InterruptedException {
@@ -69,10 +44,10 @@ class BatchIT {
     }
 
     @Test
-    void allChangesAreMadeOrNone() throws IOException, InterruptedException {
-        String made = post("{'key':'all/a','value':'1'}", "{'key':'all/b','valueBase64':'Mg==','ttl':'1h'}")
+    void appliesAllChangesOrNone() throws IOException, InterruptedException {
+        String response = post("{'key':'all/a','value':'1'}", "{'key':'all/b','valueBase64':'Mg==','ttl':'1h'}")
                 .body();
-        List<EntryDocument> written = Json.read(made, WrittenDocument.class).entries();
+        List<EntryDocument> written = Json.read(response, WrittenDocument.class).entries();
         assertEquals(List.of("all/a=1", "all/b=2"), list("prefix=all/"));
         String first = written.getFirst().version();
         assertEquals(
@@ -88,7 +63,7 @@ class BatchIT {
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() throws IOException, InterruptedException {
+    void rejectsInvalidBatches() throws IOException, InterruptedException {
         assertProblem(400, post());
         assertProblem(400, post("{'key':'x'}"));
         assertProblem(400, post("{'value':'x'}"));
@@ -107,7 +82,7 @@ class BatchIT {
     }
 
     @Test
-    void keysThatBeginAlikeAreDeletedTogether() throws IOException, InterruptedException {
+    void deletesByPrefix() throws IOException, InterruptedException {
         for (int part = 0; part < 3; part++) {
             int first = part * 100;
             assertEquals(

@@ -2,39 +2,20 @@ package io.murmur.sidecar.kv;
 
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
-import io.murmur.config.ConfigReader;
+import io.murmur.sidecar.testing.TestSwarm;
+import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
-import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
-import java.security.SecureRandom;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** An agent that holds as much as it may. */
+/** An agent at its storage limits. */
 class FullIT {
-    private static final String CONFIGURATION = """
-            agent:
-              bind: 127.0.0.1:0
-              leave: 10ms
-            api:
-              bind: 127.0.0.1:0
-            limits:
-              state: 40KiB
-              contents: 100KiB
-            """;
-
     @Test
-    void aFullAgentRefusesWritesSaysSoAndGoesOnAnswering() throws Exception {
-        Config config = ConfigReader.read("test", CONFIGURATION, Map.of());
-        Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-        try (Sidecar sidecar = Sidecar.start(config, keyring, "test", List.of())) {
-            Requests api = Requests.to(sidecar);
+    void aFullAgentRejectsWritesReportsItAndKeepsServing() throws Exception {
+        try (TestSwarm swarm = new TestSwarm()) {
+            Requests api = Requests.to(swarm.start("{agent: {leave: 10ms}, limits: {state: 40KiB, contents: 100KiB}}"));
             String value = "x".repeat(10_000);
             for (int i = 0; i < 4; i++) {
                 assertEquals(200, api.put("/v1/entries/" + i, value).statusCode());
@@ -42,8 +23,8 @@ class FullIT {
             assertProblem(507, api.put("/v1/entries/4", value));
             assertEquals(200, api.put("/v1/entries/long", "x".repeat(60_000)).statusCode());
             assertProblem(507, api.put("/v1/entries/longer", "x".repeat(60_001)));
-            assertTrue(saysThatItIsFull(api), "in time");
-            assertEquals(200, api.put("/v1/entries/0", "short").statusCode(), "it takes what needs no room");
+            Eventually.until(() -> api.get("/v1/health").body().contains("the agent is full"));
+            assertEquals(200, api.put("/v1/entries/0", "short").statusCode(), "a write that needs no space is accepted");
             assertEquals(200, api.delete("/v1/entries/1").statusCode());
             assertEquals(200, api.put("/v1/entries/4", value).statusCode());
             EntriesDocument list = Json.read(api.get("/v1/entries").body(), EntriesDocument.class);
@@ -51,12 +32,4 @@ class FullIT {
         }
     }
 
-    private static boolean saysThatItIsFull(Requests api) throws Exception {
-        long end = System.nanoTime() + 20_000_000_000L;
-        boolean says = false;
-        while (!says && System.nanoTime() < end) {
-            says = api.get("/v1/health").body().contains("the agent is full");
-        }
-        return says;
-    }
 }

@@ -4,9 +4,8 @@ import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
-import io.murmur.config.ConfigDuration;
-import io.murmur.config.HostPort;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
@@ -14,49 +13,27 @@ import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** Entries that end by themselves, as an application sees them. */
+/** Expiring entries, as an application sees them. */
 class LifetimeIT {
-    private static Sidecar sidecar = start();
-    private static Requests api = Requests.to(sidecar);
+    private static final TestSwarm SWARM = new TestSwarm();
+    private static Requests api = Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
 
-    private static Sidecar start() {
-        Config config = Config.DEFAULT
-                .with(new Config.Agent(
-                        "it", new HostPort("127.0.0.1", 0), "", List.of(), ConfigDuration.parse("100ms")))
-                .with(new Config.Api(
-                        true,
-                        new HostPort("127.0.0.1", 0),
-                        false,
-                        Config.DEFAULT.api().bodyMax(),
-                        ConfigDuration.parse("1s"),
-                        16,
-                        2,
-                        ConfigDuration.parse("15s")));
-        try {
-            Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-            return Sidecar.start(config, keyring, "test", List.of());
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     @AfterAll
     static void stop() {
-        sidecar.leave();
+        SWARM.close();
     }
 
-    /** The watch tells the end, so that the test need not wait for a time. */
+    /** The watch reports the expiry, so the test does not sleep. */
     @Test
-    void anEntryIsGoneAfterItsTime() throws IOException, InterruptedException {
+    void anEntryExpiresAfterItsTtl() throws IOException, InterruptedException {
         try (Events events = api.events("/v1/watch?prefix=session", null)) {
             assertEquals("ready", events.next().name());
             EntryDocument written =
@@ -79,14 +56,27 @@ class LifetimeIT {
     }
 
     @Test
-    void anEntryMayEndWithItsOwner() throws IOException, InterruptedException {
-        String written = api.put("/v1/entries/web?lifetime=owner", "10.0.0.1").body();
-        assertEquals("owner", Json.read(written, EntryDocument.class).lifetime());
-        assertEquals(200, api.get("/v1/entries/web").statusCode());
+    void anEntryWithOwnerLifetimeExpiresWhenItsOwnerDies() throws Exception {
+        try (TestSwarm swarm = new TestSwarm()) {
+            Requests reader = Requests.to(swarm.start());
+            Sidecar owner = swarm.start();
+            swarm.awaitMembers();
+            Requests writer = Requests.to(owner);
+            String written = writer.put("/v1/entries/web?lifetime=owner&copies=2&within=30s", "10.0.0.1").body();
+            assertEquals("owner", Json.read(written, EntryDocument.class).lifetime());
+            assertEquals(200, writer.put("/v1/entries/plain?copies=2&within=30s", "stays").statusCode());
+            assertEquals(200, reader.get("/v1/entries/web").statusCode());
+
+            swarm.stop(owner);
+
+            Eventually.until(() -> reader.get("/v1/entries/web").statusCode() != 200);
+            assertProblem(404, reader.get("/v1/entries/web"));
+            assertEquals(200, reader.get("/v1/entries/plain").statusCode());
+        }
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() throws IOException, InterruptedException {
+    void rejectsInvalidLifetimes() throws IOException, InterruptedException {
         assertProblem(400, api.put("/v1/entries/k?ttl=soon", "v"));
         assertProblem(400, api.put("/v1/entries/k?ttl=10ms", "v"));
         assertProblem(400, api.put("/v1/entries/k?ttl=4000d", "v"));

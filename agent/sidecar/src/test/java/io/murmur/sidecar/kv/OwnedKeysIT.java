@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.ConfigReader;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
@@ -17,20 +17,15 @@ import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
-import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.ProofCheck;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,32 +38,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class OwnedKeysIT {
     private static final String EVERYWHERE = "&copies=4&within=30s";
-    private static final Keyring KEYRING = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-    private static final List<Sidecar> SWARM = new ArrayList<>();
+    private static final TestSwarm SWARM = new TestSwarm();
 
     @BeforeAll
-    static void start() throws Exception {
+    static void start() {
         for (String name : List.of("ada", "ben", "twin", "twin")) {
-            String seed = SWARM.isEmpty()
-                    ? ""
-                    : "127.0.0.1:" + SWARM.getFirst().node().self().address().port();
-            String yaml = """
-                    agent: {name: %s, bind: "127.0.0.1:0", join: [%s]}
-                    api: {bind: "127.0.0.1:0"}
-                    """.formatted(name, seed);
-            SWARM.add(Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), KEYRING, "test", List.of()));
+            SWARM.start("agent: {name: " + name + "}");
         }
-        Eventually.until(
-                () -> SWARM.stream().allMatch(one -> one.node().view().roster().live() == SWARM.size()));
+        SWARM.awaitMembers();
     }
 
     @AfterAll
     static void stop() {
-        SWARM.forEach(Sidecar::close);
+        SWARM.close();
     }
 
     private static Requests api(int index) {
-        return Requests.to(SWARM.get(index));
+        return Requests.to(SWARM.agents().get(index));
     }
 
     private static EntryDocument entry(HttpResponse<String> response) {
@@ -82,7 +68,7 @@ class OwnedKeysIT {
     }
 
     @Test
-    void anOwnKeyIsReadByAllAndWrittenByItsOwner() throws Exception {
+    void anOwnedKeyIsReadableByAllAndWritableOnlyByItsOwner() throws Exception {
         EntryDocument written = entry(api(0).put("/v1/entries/mood/now?writers=self" + EVERYWHERE, "fine"));
         assertEquals("mood/now", written.name());
         assertEquals(List.of(identity(0)), written.writers());
@@ -93,7 +79,7 @@ class OwnedKeysIT {
         }
         assertEquals("key-owner", kind(403, api(1).put("/v1/entries/mood/now?writers=ada", "bad")));
         assertEquals("key-owner", kind(403, api(1).delete("/v1/entries/mood/now?writers=ada")));
-        // the same name is another key for another owner, and for nobody
+        // the same name with another owner, or with none, is a different key
         entry(api(1).put("/v1/entries/mood/now?writers=self", "other"));
         assertProblem(404, api(1).get("/v1/entries/mood/now"));
         assertEquals(
@@ -104,9 +90,9 @@ class OwnedKeysIT {
         assertProblem(404, api(0).get("/v1/entries/mood/now?writers=ada"));
     }
 
-    /** A member that has written nothing yet is asked for its identity. */
+    /** Also covers a writer that has written nothing, whose identity must be requested. */
     @Test
-    void aKeyWithSeveralWritersIsWrittenByEachOfThemAndByNobodyElse() throws Exception {
+    void aKeyWithSeveralWritersIsWritableOnlyByThem() throws Exception {
         String third = identity(2).substring(0, 16);
         entry(api(0).put("/v1/entries/plan?writers=ada,ben," + third + EVERYWHERE, "first"));
         entry(api(2).put("/v1/entries/plan?writers=self,ben,ada" + EVERYWHERE, "second"));
@@ -123,7 +109,7 @@ class OwnedKeysIT {
     void listsAndWatchesShowNamesAndWriters() throws Exception {
         try (Events events = api(0).events("/v1/watch?writers=self&prefix=seen", null)) {
             assertEquals("ready", events.next().name());
-            entry(api(0).put("/v1/entries/seen", "by anybody"));
+            entry(api(0).put("/v1/entries/seen", "by any agent"));
             entry(api(0).put("/v1/entries/unseen?writers=self", "1"));
             entry(api(0).put("/v1/entries/seen?writers=self", "2"));
             EntryDocument seen =
@@ -140,7 +126,7 @@ class OwnedKeysIT {
     }
 
     @Test
-    void aWatchHidesTheAgentsOwnEntriesUnlessItAsksForThem() throws Exception {
+    void aWatchHidesInternalEntriesUnlessItSelectsThem() throws Exception {
         try (Events plain = api(0).events("/v1/watch", null);
                 Events byWriter = api(0).events("/v1/watch?writers=self", null);
                 Events internal = api(0).events("/v1/watch?internal=show", null)) {
@@ -155,7 +141,7 @@ class OwnedKeysIT {
         }
     }
 
-    /** Returns the agents' own entries that a watch reports before the key {@code last}. */
+    /** Returns the internal entries that a watch reports before the key {@code last}. */
     private static List<String> internalLabels(Events events) throws IOException {
         List<String> labels = new ArrayList<>();
         while (!labels.contains("last")) {
@@ -181,21 +167,21 @@ class OwnedKeysIT {
 
     @ParameterizedTest
     @CsvSource({
-        "400, bad-request, a?writers=twin, several members are called twin",
+        "400, bad-request, a?writers=twin, several members are named twin",
         "400, bad-request, a?writers=, names or ids",
         "400, bad-request, 'a?writers=ada,,ben', names or ids",
         "400, bad-request, 'a?writers=1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17', up to 16",
-        "404, not-found, a?writers=nobody, no member that is called nobody",
-        "404, not-found, a?writers=00112233445566aa, does not answer",
-        "400, key-size, ?writers=self, names have 1 to 494 bytes",
+        "404, not-found, a?writers=nobody, no member named nobody",
+        "404, not-found, a?writers=00112233445566aa, does not respond",
+        "400, key-size, ?writers=self, must have 1 to 494 bytes",
         "403, reserved, murmur/voter?writers=self, murmur/",
         "403, reserved, 'murmur%2Fvoter?writers=self,ben', murmur/",
     })
-    void aWriteThatMakesNoSenseIsRefusedInOneLine(int status, String kind, String path, String words) throws Exception {
+    void rejectsAnInvalidWriteWithAOneLineMessage(int status, String kind, String path, String expected) throws Exception {
         HttpResponse<String> response = api(0).put("/v1/entries/" + path, "value");
         assertEquals(kind, kind(status, response));
         String detail = assertProblem(status, response).detail();
-        assertTrue(detail.contains(words), detail);
+        assertTrue(detail.contains(expected), detail);
         assertTrue(!detail.contains("\n"), detail);
     }
 

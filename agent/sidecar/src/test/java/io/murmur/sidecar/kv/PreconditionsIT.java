@@ -4,20 +4,15 @@ import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
-import io.murmur.config.ConfigDuration;
-import io.murmur.config.HostPort;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
-import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -26,39 +21,19 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** Reads and writes on conditions: {@code If-Match} and {@code If-None-Match}. */
+/** Conditional reads and writes: {@code If-Match} and {@code If-None-Match}. */
 class PreconditionsIT {
-    private static Sidecar sidecar = start();
-    private static Requests api = Requests.to(sidecar);
+    private static final TestSwarm SWARM = new TestSwarm();
+    private static Requests api = Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
 
-    private static Sidecar start() {
-        Config config = Config.DEFAULT
-                .with(new Config.Agent(
-                        "it", new HostPort("127.0.0.1", 0), "", List.of(), ConfigDuration.parse("100ms")))
-                .with(new Config.Api(
-                        true,
-                        new HostPort("127.0.0.1", 0),
-                        false,
-                        Config.DEFAULT.api().bodyMax(),
-                        ConfigDuration.parse("1s"),
-                        16,
-                        2,
-                        ConfigDuration.parse("15s")));
-        try {
-            Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-            return Sidecar.start(config, keyring, "test", List.of());
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
-    }
 
     @AfterAll
     static void stop() {
-        sidecar.leave();
+        SWARM.close();
     }
 
     @Test
-    void aWriteOfAnEntryThatChangedMeanwhileIsRefused() throws IOException, InterruptedException {
+    void rejectsAWriteWithAStaleVersion() throws IOException, InterruptedException {
         String read = tag(api.put("/v1/entries/changed", "one"));
         assertEquals(read, tag(api.get("/v1/entries/changed")));
         String second = tag(put("/v1/entries/changed", "two", "If-Match", read));
@@ -73,7 +48,7 @@ class PreconditionsIT {
     }
 
     @Test
-    void onlyTheFirstCreatesAnEntry() throws IOException, InterruptedException {
+    void ifNoneMatchCreatesAnEntryOnlyOnce() throws IOException, InterruptedException {
         assertEquals(200, put("/v1/entries/made", "one", "If-None-Match", "*").statusCode());
         assertProblem(412, put("/v1/entries/made", "two", "If-None-Match", "*"));
         assertEquals("one", value("/v1/entries/made"));
@@ -83,7 +58,7 @@ class PreconditionsIT {
     }
 
     @Test
-    void longValuesObeyToo() throws IOException, InterruptedException {
+    void preconditionsApplyToLargeValues() throws IOException, InterruptedException {
         String text = "x".repeat(100_000);
         String tag = tag(put("/v1/entries/long", text, "If-None-Match", "*"));
         assertProblem(412, put("/v1/entries/long", text + "y", "If-None-Match", tag));
@@ -91,7 +66,7 @@ class PreconditionsIT {
     }
 
     @Test
-    void ofManyWhoReadTheSameOneWrites() throws Exception {
+    void exactlyOneOfConcurrentConditionalWritesSucceeds() throws Exception {
         String tag = tag(api.put("/v1/entries/contended", "0"));
         List<Future<Integer>> writes = new ArrayList<>();
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -109,7 +84,7 @@ class PreconditionsIT {
     }
 
     @Test
-    void aReaderIsNotSentWhatItHas() throws IOException, InterruptedException {
+    void aConditionalReadOfTheCurrentVersionIs304() throws IOException, InterruptedException {
         String tag = tag(api.put("/v1/entries/cached", "one"));
         HttpResponse<String> known = api.send(api.request("/v1/entries/cached")
                 .header("If-None-Match", "W/" + tag)
@@ -132,9 +107,9 @@ class PreconditionsIT {
     }
 
     @Test
-    void aConditionThatMakesNoSenseIsRefusedAndNotIgnored() throws IOException, InterruptedException {
-        for (String nonsense : List.of("1.0", "\"1.0", "\"1.0\" \"2.0\"", "*, \"1.0\"", ",")) {
-            assertProblem(400, put("/v1/entries/nonsense", "x", "If-Match", nonsense));
+    void rejectsAMalformedCondition() throws IOException, InterruptedException {
+        for (String malformed : List.of("1.0", "\"1.0", "\"1.0\" \"2.0\"", "*, \"1.0\"", ",")) {
+            assertProblem(400, put("/v1/entries/nonsense", "x", "If-Match", malformed));
         }
         assertProblem(404, api.get("/v1/entries/nonsense"));
     }

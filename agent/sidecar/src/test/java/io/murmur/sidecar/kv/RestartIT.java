@@ -3,20 +3,15 @@ package io.murmur.sidecar.kv;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
-import io.murmur.config.Config.Topology;
-import io.murmur.config.ConfigDuration;
-import io.murmur.config.HostPort;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.swarm.TreeDocuments.GroupDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -24,13 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Agents of a hierarchical swarm with memories on disk are of their group again when they start again. */
+/** Agents of a hierarchical swarm that have a data directory rejoin their group after a restart. */
 @Timeout(120)
 class RestartIT {
     private static final int AGENTS = 3;
-    private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 
-    private final Keyring keyring = Keyring.of("restart", List.of(Keyring.generate(new SecureRandom())));
+    private final TestSwarm fixture = new TestSwarm();
     private final List<Sidecar> swarm = new ArrayList<>();
 
     @TempDir
@@ -38,15 +32,15 @@ class RestartIT {
 
     @AfterEach
     void stop() {
-        swarm.forEach(Sidecar::close);
+        fixture.close();
     }
 
     @Test
-    void whoStartsAgainIsOfItsGroupAtOnceAndAllTogetherAreTheSameGroup() throws Exception {
+    void agentsKeepTheirGroupAcrossSingleAndFullRestarts() throws Exception {
         for (int i = 0; i < AGENTS; i++) {
-            swarm.add(start(i, ANY));
+            swarm.add(start(i, "127.0.0.1:0"));
         }
-        complete();
+        awaitGroup();
         String group = group(swarm.getFirst());
         Requests.to(swarm.getFirst()).put("/v1/entries/greeting?scope=group", "hello");
         for (Sidecar sidecar : swarm) {
@@ -56,8 +50,8 @@ class RestartIT {
         restart(List.of(1));
         assertEquals(group, group(swarm.get(1)));
         assertTrue(entries(swarm.get(1)).contains("\"hello\""));
-        complete();
-        long term = led();
+        awaitGroup();
+        long term = awaitLeaderTerm();
         assertEquals(group, group(swarm.get(1)));
 
         restart(List.of(0, 1, 2));
@@ -65,52 +59,47 @@ class RestartIT {
             assertEquals(group, group(sidecar));
             assertTrue(entries(sidecar).contains("\"hello\""));
         }
-        complete();
-        assertTrue(led() >= term, "terms go on where they were");
+        awaitGroup();
+        assertTrue(awaitLeaderTerm() >= term, "terms never decrease");
         for (Sidecar sidecar : swarm) {
             assertEquals(group, group(sidecar));
             assertTrue(entries(sidecar).contains("\"hello\""));
         }
     }
 
-    /** Stops these first, and then starts them again where they were. */
+    /** Stops all these agents, then restarts them on the same addresses. */
     private void restart(List<Integer> indices) throws Exception {
-        List<HostPort> places = new ArrayList<>();
+        List<String> addresses = new ArrayList<>();
         for (int index : indices) {
             Sidecar sidecar = swarm.get(index);
-            places.add(new HostPort("127.0.0.1", sidecar.node().self().address().port()));
-            sidecar.close();
+            addresses.add(TestSwarm.address(sidecar));
+            fixture.stop(sidecar);
         }
         for (int i = 0; i < indices.size(); i++) {
-            swarm.set(indices.get(i), start(indices.get(i), places.get(i)));
+            swarm.set(indices.get(i), start(indices.get(i), addresses.get(i)));
         }
     }
 
-    private Sidecar start(int index, HostPort place) throws Exception {
-        Config base = Config.DEFAULT;
-        Config.Api api = base.api();
-        List<HostPort> seeds = index == 0
-                ? List.of()
-                : List.of(new HostPort(
-                        "127.0.0.1", swarm.getFirst().node().self().address().port()));
-        Config config = base.with(new Config.Swarm("restart", Topology.HIERARCHICAL))
-                .with(new Config.Agent(
-                        "agent-" + index, place, "", seeds, base.agent().leave()))
-                .with(new Config.Store(directory.resolve("agent-" + index).toString(), ConfigDuration.parse("100ms")))
-                .with(new Config.Api(true, ANY, false, api.bodyMax(), api.writeWait(), 16, 8, api.heartbeat()));
-        return Sidecar.start(config, keyring, "test", List.of());
+    private Sidecar start(int index, String address) {
+        String seed = index == 0 ? "" : "'" + TestSwarm.address(swarm.getFirst()) + "'";
+        return fixture.start("""
+                swarm: {topology: hierarchical}
+                agent: {name: agent-%d, bind: '%s', join: [%s]}
+                store: {dataDir: '%s', interval: 100ms}
+                api: {watchHistory: 16, watchersMax: 8}
+                """.formatted(index, address, seed, directory.resolve("agent-" + index)));
     }
 
-    /** Until each knows all mates and the leader. */
-    private void complete() throws Exception {
+    /** Waits until every agent knows all group members and the leader. */
+    private void awaitGroup() throws Exception {
         for (Sidecar sidecar : swarm) {
             await(sidecar, "/v1/members", "\"live\":" + AGENTS);
             await(sidecar, "/v1/leader", "\"leader\":{");
         }
     }
 
-    /** Until one leads; in which term. */
-    private long led() throws Exception {
+    /** Waits until exactly one agent acts as leader, and returns its term. */
+    private long awaitLeaderTerm() throws Exception {
         List<LeaderDocument> acting;
         do {
             acting = new ArrayList<>();
@@ -136,10 +125,10 @@ class RestartIT {
         return Requests.to(agent).get("/v1/entries?scope=group&prefix=greeting").body();
     }
 
-    private static void await(Sidecar agent, String path, String wanted) throws IOException, InterruptedException {
+    private static void await(Sidecar agent, String path, String expected) throws IOException, InterruptedException {
         String body;
         do {
             body = Requests.to(agent).get(path).body();
-        } while (!body.contains(wanted));
+        } while (!body.contains(expected));
     }
 }

@@ -6,16 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
-import io.murmur.config.Config.Topology;
-import io.murmur.config.HostPort;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.swarm.TreeDocuments.CountDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.GroupDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
@@ -24,7 +21,6 @@ import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -32,26 +28,25 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A hierarchical swarm of real agents on loopback, as their applications see it. */
+/** A hierarchical swarm of real agents on loopback, as applications see it. */
 @Timeout(120)
 class TreeIT {
     private static final int AGENTS = 5;
 
-    private final Keyring keyring = Keyring.of("tree", List.of(Keyring.generate(new SecureRandom())));
-    private final List<Sidecar> swarm = new ArrayList<>();
+    private final TestSwarm swarm = new TestSwarm();
 
     @AfterEach
     void stop() {
-        swarm.forEach(Sidecar::close);
+        swarm.close();
     }
 
     @Test
-    void aGroupHasOneLeaderThatActsAndAnotherOneWhenItDies() throws Exception {
-        start(Topology.HIERARCHICAL, AGENTS);
-        for (Sidecar sidecar : swarm) {
+    void aGroupHasOneActingLeaderAndReplacesItWhenItDies() throws Exception {
+        start("hierarchical", AGENTS);
+        for (Sidecar sidecar : swarm.agents()) {
             await(sidecar, "/v1/members", "\"live\":" + AGENTS);
         }
-        List<LeaderDocument> views = follow(swarm, document -> document.leader() != null);
+        List<LeaderDocument> views = watchUntil(swarm.agents(), document -> document.leader() != null);
         assertEquals(
                 1,
                 views.stream()
@@ -60,19 +55,19 @@ class TreeIT {
                         .distinct()
                         .count());
         assertEquals(1, views.stream().map(LeaderDocument::term).distinct().count());
-        Sidecar leader = swarm.stream().filter(TreeIT::leads).findFirst().orElseThrow();
-        follow(List.of(leader), LeaderDocument::acts);
-        assertEquals(1, swarm.stream().filter(TreeIT::acts).count());
-        counted(leader, AGENTS);
-        configured(leader);
-        for (Sidecar sidecar : swarm) {
-            countedBy(sidecar, AGENTS);
+        Sidecar leader = swarm.agents().stream().filter(TreeIT::leads).findFirst().orElseThrow();
+        watchUntil(List.of(leader), LeaderDocument::acts);
+        assertEquals(1, swarm.agents().stream().filter(TreeIT::acts).count());
+        awaitSummary(leader, AGENTS);
+        awaitDeputies(leader);
+        for (Sidecar sidecar : swarm.agents()) {
+            awaitCount(sidecar, AGENTS);
         }
 
         long term = leader(leader).term();
-        List<Sidecar> rest = swarm.stream().filter(one -> one != leader).toList();
+        List<Sidecar> rest = swarm.agents().stream().filter(one -> one != leader).toList();
         leader.node().kill();
-        List<LeaderDocument> later = follow(rest, document -> document.leader() != null && document.term() > term);
+        List<LeaderDocument> later = watchUntil(rest, document -> document.leader() != null && document.term() > term);
         assertEquals(
                 1,
                 later.stream()
@@ -81,24 +76,24 @@ class TreeIT {
                         .distinct()
                         .count());
         Sidecar successor = rest.stream().filter(TreeIT::leads).findFirst().orElseThrow();
-        follow(List.of(successor), LeaderDocument::acts);
+        watchUntil(List.of(successor), LeaderDocument::acts);
         assertEquals(1, rest.stream().filter(TreeIT::acts).count());
 
         Requests.to(rest.getFirst()).put("/v1/entries/greeting", "hello");
         for (Sidecar sidecar : rest) {
             await(sidecar, "/v1/entries?prefix=greeting", "\"hello\"");
         }
-        drawn(successor);
+        assertCommandsShowTree(successor);
         for (Sidecar sidecar : rest) {
-            CountDocument count = countedBy(sidecar, AGENTS - 1);
+            CountDocument count = awaitCount(sidecar, AGENTS - 1);
             assertEquals(0, count.height());
             assertFalse(count.partial());
-            held(sidecar, AGENTS - 1);
+            awaitHolders(sidecar, AGENTS - 1);
         }
     }
 
-    /** Until any agent is told that they are so many, and all hold the same. */
-    private static CountDocument countedBy(Sidecar agent, int agents) throws IOException, InterruptedException {
+    /** Waits until this agent reports the given count and full convergence. */
+    private static CountDocument awaitCount(Sidecar agent, int agents) throws IOException, InterruptedException {
         CountDocument count;
         do {
             count = Json.read(Requests.to(agent).get("/v1/count").body(), CountDocument.class);
@@ -106,8 +101,8 @@ class TreeIT {
         return count;
     }
 
-    /** Until all are known to hold the entry; then as the command line says it. */
-    private static void held(Sidecar agent, int agents) throws IOException, InterruptedException {
+    /** Waits until all agents are known to have the entry, then checks the command's output. */
+    private static void awaitHolders(Sidecar agent, int agents) throws IOException, InterruptedException {
         await(agent, "/v1/count/greeting", "\"holders\":" + agents);
         StringWriter out = new StringWriter();
         PrintWriter nowhere = new PrintWriter(new StringWriter(), true);
@@ -123,8 +118,8 @@ class TreeIT {
         return "http://127.0.0.1:" + api.bound().getPort();
     }
 
-    /** Until the leader counts all of them to the group. */
-    private static void counted(Sidecar leader, int members) throws IOException, InterruptedException {
+    /** Waits until the leader counts all members, then checks its view of the group. */
+    private static void awaitSummary(Sidecar leader, int members) throws IOException, InterruptedException {
         await(leader, "/v1/tree", "\"live\":" + members);
         TreeDocument tree = Json.read(Requests.to(leader).get("/v1/tree").body(), TreeDocument.class);
         GroupDocument group = tree.groups().getFirst();
@@ -135,7 +130,7 @@ class TreeIT {
         assertEquals(members, group.members());
     }
 
-    private static void drawn(Sidecar agent) {
+    private static void assertCommandsShowTree(Sidecar agent) {
         StringWriter out = new StringWriter();
         String url = url(agent);
         PrintWriter nowhere = new PrintWriter(new StringWriter(), true);
@@ -149,8 +144,8 @@ class TreeIT {
 
     @Test
     void aFlatSwarmHasNoTree() throws Exception {
-        start(Topology.FLAT, 1);
-        Requests api = Requests.to(swarm.getFirst());
+        start("flat", 1);
+        Requests api = Requests.to(swarm.agents().getFirst());
         for (String path : List.of("/v1/tree", "/v1/leader", "/v1/leader/watch")) {
             assertEquals(
                     "urn:murmur:problem:flat", assertProblem(404, api.get(path)).type());
@@ -159,42 +154,42 @@ class TreeIT {
 
     @Test
     void aFlatSwarmIsCountedByTheRoster() throws Exception {
-        start(Topology.FLAT, 2);
-        for (Sidecar sidecar : swarm) {
+        start("flat", 2);
+        for (Sidecar sidecar : swarm.agents()) {
             await(sidecar, "/v1/count", "\"live\":2");
         }
-        assertProblem(404, Requests.to(swarm.getFirst()).get("/v1/count/nothing"));
-        assertProblem(400, Requests.to(swarm.getFirst()).get("/v1/count?key=nothing"));
+        assertProblem(404, Requests.to(swarm.agents().getFirst()).get("/v1/count/nothing"));
+        assertProblem(400, Requests.to(swarm.agents().getFirst()).get("/v1/count?key=nothing"));
     }
 
     @Test
-    void whoIsOfNoGroupIsToldThatNobodyCanCount() throws Exception {
-        start(Topology.HIERARCHICAL, 1);
-        Sidecar stranger = lost();
+    void anAgentWithoutAGroupCannotCount() throws Exception {
+        start("hierarchical", 1);
+        Sidecar orphan = startOrphan();
         assertEquals(
                 "urn:murmur:problem:uncounted",
-                assertProblem(503, Requests.to(stranger).get("/v1/count")).type());
+                assertProblem(503, Requests.to(orphan).get("/v1/count")).type());
     }
 
-    /** An agent that never finds its swarm. */
-    private Sidecar lost() throws Exception {
-        swarm.getFirst().node().kill();
-        start(Topology.HIERARCHICAL, 1);
-        return swarm.getLast();
+    /** Starts an agent whose only seed is dead. */
+    private Sidecar startOrphan() throws Exception {
+        swarm.agents().getFirst().node().kill();
+        start("hierarchical", 1);
+        return swarm.agents().getLast();
     }
 
     @Test
-    void aLeaderThatLosesItsGroupStopsActingAndItsApplicationHears() throws Exception {
-        start(Topology.HIERARCHICAL, 3);
-        for (Sidecar sidecar : swarm) {
+    void aWatchReportsThatAnIsolatedLeaderStopsActing() throws Exception {
+        start("hierarchical", 3);
+        for (Sidecar sidecar : swarm.agents()) {
             await(sidecar, "/v1/members", "\"live\":3");
         }
         Sidecar leader = leaderThatActs();
-        configured(leader);
+        awaitDeputies(leader);
         try (Events events = Requests.to(leader).events("/v1/leader/watch", null)) {
             LeaderDocument first = Json.read(events.next().data(), LeaderDocument.class);
             assertTrue(first.acts());
-            swarm.stream()
+            swarm.agents().stream()
                     .filter(one -> one != leader)
                     .forEach(one -> one.node().kill());
             LeaderDocument last = first;
@@ -207,42 +202,30 @@ class TreeIT {
     }
 
     private Sidecar leaderThatActs() throws Exception {
-        follow(swarm, document -> document.leader() != null);
-        Sidecar leader = swarm.stream().filter(TreeIT::leads).findFirst().orElseThrow();
-        follow(List.of(leader), LeaderDocument::acts);
+        watchUntil(swarm.agents(), document -> document.leader() != null);
+        Sidecar leader = swarm.agents().stream().filter(TreeIT::leads).findFirst().orElseThrow();
+        watchUntil(List.of(leader), LeaderDocument::acts);
         return leader;
     }
 
-    /** Only members of the configuration are named deputies. */
-    private void configured(Sidecar leader) throws IOException, InterruptedException {
+    /** Waits until all other agents are in the group's configuration, which is when they become deputies. */
+    private void awaitDeputies(Sidecar leader) throws IOException, InterruptedException {
         TreeDocument tree;
         do {
             tree = Json.read(Requests.to(leader).get("/v1/tree").body(), TreeDocument.class);
-        } while (tree.groups().getFirst().deputies().size() < swarm.size() - 1);
+        } while (tree.groups().getFirst().deputies().size() < swarm.agents().size() - 1);
     }
 
     // --- the swarm -------------------------------------------------------------------------------------------------
 
-    private void start(Topology topology, int agents) throws Exception {
-        Config base = Config.DEFAULT;
-        Config.Api api = base.api();
-        HostPort any = new HostPort("127.0.0.1", 0);
+    private void start(String topology, int agents) {
         for (int i = 0; i < agents; i++) {
-            List<HostPort> seeds = swarm.isEmpty()
-                    ? List.of()
-                    : List.of(new HostPort(
-                            "127.0.0.1",
-                            swarm.getFirst().node().self().address().port()));
-            Config config = base.with(new Config.Swarm("tree", topology))
-                    .with(new Config.Agent(
-                            "agent-" + i, any, "", seeds, base.agent().leave()))
-                    .with(new Config.Api(true, any, false, api.bodyMax(), api.writeWait(), 16, 8, api.heartbeat()));
-            swarm.add(Sidecar.start(config, keyring, "test", List.of()));
+            swarm.start("{swarm: {topology: " + topology + "}, api: {watchHistory: 16, watchersMax: 8}}");
         }
     }
 
-    /** Blocks until each agent's watch told something. */
-    private static List<LeaderDocument> follow(List<Sidecar> agents, Predicate<LeaderDocument> wanted)
+    /** Blocks until each agent's watch reports a matching document. */
+    private static List<LeaderDocument> watchUntil(List<Sidecar> agents, Predicate<LeaderDocument> expected)
             throws IOException, InterruptedException {
         List<LeaderDocument> found = new ArrayList<>();
         for (Sidecar agent : agents) {
@@ -252,18 +235,18 @@ class TreeIT {
                     Events.Event event = events.next();
                     assertEquals("leader", event.name());
                     document = Json.read(event.data(), LeaderDocument.class);
-                } while (!wanted.test(document));
+                } while (!expected.test(document));
                 found.add(document);
             }
         }
         return found;
     }
 
-    private static void await(Sidecar agent, String path, String wanted) throws IOException, InterruptedException {
+    private static void await(Sidecar agent, String path, String expected) throws IOException, InterruptedException {
         String body;
         do {
             body = Requests.to(agent).get(path).body();
-        } while (!body.contains(wanted));
+        } while (!body.contains(expected));
     }
 
     private static LeaderDocument leader(Sidecar agent) {

@@ -16,29 +16,29 @@ class FeedTest {
     private final Feed feed = new Feed(1, 4, 1 << 20);
 
     @Test
-    void tellsNobodyOfAChangeThatTheAgentDoesNotShowYet() {
-        AtomicInteger told = new AtomicInteger();
-        feed.listen(told::incrementAndGet);
+    void publishesAChangeOnlyOnceReadsReflectIt() {
+        AtomicInteger notifications = new AtomicInteger();
+        feed.listen(notifications::incrementAndGet);
         change(1);
-        assertEquals(0, told.get());
+        assertEquals(0, notifications.get());
         assertEquals(0, feed.from(0, 10).changes().size());
         feed.shown();
-        assertEquals(1, told.get());
+        assertEquals(1, notifications.get());
         assertEquals(1, feed.from(0, 10).changes().size());
         feed.shown();
-        assertEquals(1, told.get(), "nothing changed since");
+        assertEquals(1, notifications.get(), "nothing changed since");
     }
 
     @Test
-    void aWatchThatBeginsBetweenAChangeAndItsShowingIsToldOfIt() {
+    void aWatchThatStartsBeforeAChangeIsPublishedReceivesIt() {
         change(1);
-        long begun = feed.position();
+        long start = feed.position();
         feed.shown();
-        assertEquals(1, feed.from(begun, 10).changes().size());
+        assertEquals(1, feed.from(start, 10).changes().size());
     }
 
     @Test
-    void moreChangesAtOnceThanAreRememberedAreLostOnceTheyShow() {
+    void reportsAnOverflowOnlyOnceTheChangesArePublished() {
         change(6);
         assertFalse(feed.from(0, 10).lost());
         feed.shown();
@@ -47,15 +47,15 @@ class FeedTest {
     }
 
     @Test
-    void longEntriesAreForgottenSooner() {
+    void evictsByTotalSize() {
         Feed narrow = new Feed(1, 100, 10_000);
         for (int i = 1; i <= 50; i++) {
             narrow.event(new Event.EntryWritten(
                     Entry.put(new Origin(i, 1, Scope.SWARM), new byte[] {1}, new byte[1_000], new Hasher())));
         }
         narrow.shown();
-        int remembered = narrow.from(0, 100).changes().size();
-        assertTrue(remembered >= 9 && remembered <= 11, remembered + " changes");
+        int retained = narrow.from(0, 100).changes().size();
+        assertTrue(retained >= 9 && retained <= 11, retained + " changes");
         assertTrue(narrow.from(0, 100).lost());
     }
 
