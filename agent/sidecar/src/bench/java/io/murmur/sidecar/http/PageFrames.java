@@ -41,8 +41,8 @@ public final class PageFrames {
                         .asText();
                 System.out.printf("page: %d members, %d s: %s; %s%n", members, passed / 1_000, frames, memory(browser));
             }
-            browser.picture(directory.resolve("page.png"));
-            System.out.printf("page: faults %s, picture in %s%n", browser.faults(), directory);
+            browser.screenshot(directory.resolve("page.png"));
+            System.out.printf("page: faults %s, picture in %s%n", browser.errors(), directory);
         }
     }
 

@@ -15,7 +15,7 @@ public enum AccessRole {
     ADMIN;
 
     /** Returns the roles that a token can have. */
-    public static List<AccessRole> ofTokens() {
+    public static List<AccessRole> tokenRoles() {
         return List.of(READ, WRITE, ADMIN);
     }
 
@@ -25,8 +25,8 @@ public enum AccessRole {
      * @throws IllegalArgumentException if no token can have such a role
      */
     public static AccessRole parse(String word) {
-        return ofTokens().stream()
-                .filter(role -> role.word().equals(word))
+        return tokenRoles().stream()
+                .filter(role -> role.label().equals(word))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("unknown role: " + word));
     }
@@ -37,7 +37,7 @@ public enum AccessRole {
     }
 
     /** Returns the name used in token files and in the manual. */
-    public String word() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -21,13 +21,13 @@ public final class ServerCertificate {
     private static final int WARNING_DIVISOR = 5;
 
     private final String file;
-    private final FollowedFiles<Loaded> files;
+    private final ReloadableFiles<Loaded> files;
     private final Troubles troubles;
     private final InstantSource clock;
 
     private record Loaded(SslContext context, Instant warnFrom, Instant expiry) {}
 
-    private ServerCertificate(String file, FollowedFiles<Loaded> files, Troubles troubles, InstantSource clock) {
+    private ServerCertificate(String file, ReloadableFiles<Loaded> files, Troubles troubles, InstantSource clock) {
         this.file = file;
         this.files = files;
         this.troubles = troubles;
@@ -43,8 +43,8 @@ public final class ServerCertificate {
         Path certificate = Path.of(file);
         Path privateKey = Path.of(key);
         try {
-            FollowedFiles<Loaded> files =
-                    new FollowedFiles<>(List.of(certificate, privateKey), () -> read(PemFiles.pair(certificate, privateKey)));
+            ReloadableFiles<Loaded> files =
+                    new ReloadableFiles<>(List.of(certificate, privateKey), () -> read(PemFiles.pair(certificate, privateKey)));
             return new ServerCertificate(file, files, troubles, clock);
         } catch (IOException e) {
             throw new IllegalArgumentException("api.certificate: " + e.getMessage(), e);
@@ -63,13 +63,13 @@ public final class ServerCertificate {
 
     /** Returns the context for new connections. Thread-safe. */
     public SslContext context() {
-        return files.now().context;
+        return files.current().context;
     }
 
     /** Reloads changed files, and reports a trouble if they are invalid or the certificate is about to expire. */
-    public void look() {
-        String error = files.look();
-        Loaded active = files.now();
+    public void poll() {
+        String error = files.poll();
+        Loaded active = files.current();
         if (!error.isEmpty()) {
             troubles.begin(
                     Trouble.CERTIFICATE, error + ". The API uses its previous certificate until this is fixed");

@@ -103,13 +103,13 @@ public final class Tokens {
 
     /** Returns the line that represents a token in the file. */
     public static String line(String name, AccessRole role, String token) {
-        return name + " " + role.word() + " " + hash(token);
+        return name + " " + role.label() + " " + hash(token);
     }
 
-    /** Returns the owner of a token, or {@link Caller#STRANGER}. Compares in constant time. */
+    /** Returns the owner of a token, or {@link Caller#ANONYMOUS}. Compares in constant time. */
     public Caller caller(String token) {
         byte[] hash = bytes(hash(token));
-        Caller caller = Caller.STRANGER;
+        Caller caller = Caller.ANONYMOUS;
         for (Known candidate : known) {
             if (MessageDigest.isEqual(bytes(candidate.hash), hash)) {
                 caller = candidate.caller;

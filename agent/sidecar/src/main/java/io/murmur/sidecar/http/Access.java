@@ -35,7 +35,7 @@ record Access(
     }
 
     /** Returns the settings for the Unix socket, where file permissions control access. */
-    Access bySocket() {
+    Access forUnixSocket() {
         return new Access(null, null, auditLog);
     }
 
@@ -45,11 +45,11 @@ record Access(
     }
 
     /** Reloads changed files. Returns whether the tokens were reloaded. */
-    boolean look() {
+    boolean poll() {
         if (certificate != null) {
-            certificate.look();
+            certificate.poll();
         }
-        return authenticator != null && authenticator.look();
+        return authenticator != null && authenticator.poll();
     }
 
     @Override

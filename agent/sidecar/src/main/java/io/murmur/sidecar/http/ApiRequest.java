@@ -74,7 +74,7 @@ public final class ApiRequest {
     }
 
     /** Binds this request to its route, which locates the key in the path. */
-    ApiRequest by(Route route) {
+    ApiRequest withRoute(Route route) {
         return new ApiRequest(caller, method, path, parameters, headers, body, creation, route);
     }
 
@@ -83,17 +83,17 @@ public final class ApiRequest {
     }
 
     /** Throws a 401 or 403 problem unless the caller has this role. */
-    void check(AccessRole needed) throws ApiException {
+    void requireRole(AccessRole needed) throws ApiException {
         if (caller.role().includes(needed)) {
             return;
         }
         throw new ApiException(
                 caller.role() == AccessRole.ANYBODY
-                        ? TokenAuthenticator.refusal(header(HttpHeaderNames.AUTHORIZATION))
+                        ? TokenAuthenticator.unauthorised(header(HttpHeaderNames.AUTHORIZATION))
                         : Problem.of(
                                 ProblemKind.ROLE,
-                                "it needs the role " + needed.word() + ", and " + caller.name() + " has "
-                                        + caller.role().word()));
+                                "it needs the role " + needed.label() + ", and " + caller.name() + " has "
+                                        + caller.role().label()));
     }
 
     String method() {
@@ -130,7 +130,7 @@ public final class ApiRequest {
     }
 
     /** Rejects unknown query parameters, so that a misspelt one is not silently ignored. */
-    void allow(List<Parameter> known) throws ApiException {
+    void rejectUnknownParameters(List<Parameter> known) throws ApiException {
         List<String> names = known.stream()
                 .filter(parameter -> !parameter.header())
                 .map(Parameter::name)
@@ -173,7 +173,7 @@ public final class ApiRequest {
         } catch (NumberFormatException e) {
             // rejected below
         }
-        throw parameter.refused();
+        throw parameter.invalid();
     }
 
     /** Returns the value of a {@link Parameter#duration} parameter, or its default. Throws if it is malformed or out of range. */
@@ -187,7 +187,7 @@ public final class ApiRequest {
         if (parameter.values() instanceof Parameter.Choice(List<String> options) && options.contains(text)) {
             return text;
         }
-        throw parameter.refused();
+        throw parameter.invalid();
     }
 
     /** Returns the {@code scope} parameter, which defaults to the swarm. */

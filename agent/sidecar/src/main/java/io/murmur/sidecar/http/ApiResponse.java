@@ -39,7 +39,7 @@ public final class ApiResponse {
     @FunctionalInterface
     public interface Stream {
         /** Starts writing to a connection. Runs on its event loop. */
-        ChangeStream begin(Channel channel);
+        ChangeStream start(Channel channel);
     }
 
     public static ApiResponse json(int status, Object document) {
@@ -54,7 +54,7 @@ public final class ApiResponse {
         return new ApiResponse(200, type, body, null);
     }
 
-    static ApiResponse elsewhere(String address) {
+    static ApiResponse redirect(String address) {
         return new ApiResponse(302, "", new byte[0], null).with("Location", address);
     }
 
@@ -88,7 +88,7 @@ public final class ApiResponse {
     }
 
     /** Returns whether this is a server error. The 503 health document of an agent that is not ready is not one. */
-    boolean failed() {
+    boolean isServerError() {
         return status >= 500 && type.equals(PROBLEM);
     }
 

@@ -19,7 +19,7 @@ public final class ApiServer implements AutoCloseable {
 
     @Override
     public void close() {
-        listener.refuse();
+        listener.stopAccepting();
         threads.close();
         listener.close();
     }

@@ -15,13 +15,13 @@ final class BodyBudget {
      * Allows a sixteenth of the heap, because a write copies its body several times. One body of the maximum size
      * always fits.
      */
-    static BodyBudget fitting(int bodyBytesMax) {
+    static BodyBudget forHeap(int bodyBytesMax) {
         return new BodyBudget(Math.max(bodyBytesMax, Runtime.getRuntime().maxMemory() / 16));
     }
 
     /** The budget has no space for another body. */
-    static final class CrowdedException extends Exception {
-        CrowdedException() {
+    static final class ExhaustedException extends Exception {
+        ExhaustedException() {
             super("too many bodies", null, false, false);
         }
     }

@@ -18,11 +18,11 @@ public final class Documents {
     /** Returns bytes as text, or as Base64 if they are not UTF-8. Different values never look the same. */
     public static String forPeople(byte[] value) {
         String text = text(value);
-        return text == null ? BASE64 + base64(value) : unmistakable(text);
+        return text == null ? BASE64 + base64(value) : displayText(text);
     }
 
     /** Returns the text, or its Base64 form if the text itself starts with {@link #BASE64}. */
-    public static String unmistakable(String text) {
+    public static String displayText(String text) {
         return text.startsWith(BASE64) ? BASE64 + base64(text.getBytes(StandardCharsets.UTF_8)) : text;
     }
 

@@ -63,7 +63,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest http) {
         Target target = Target.of(http.uri());
-        Tracing tracing = Tracing.begin(server, http, target);
+        Tracing tracing = Tracing.start(server, http, target);
         boolean valid =
                 http.decoderResult().isSuccess() && http.protocolVersion().majorVersion() == 1;
         boolean keepAlive = valid && HttpUtil.isKeepAlive(http);
@@ -189,7 +189,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             HttpUtil.setTransferEncodingChunked(message, true);
         }
         var _ = context.write(message, context.voidPromise());
-        watch = stream.begin(context.channel());
+        watch = stream.start(context.channel());
         assembler.close(context);
     }
 

@@ -63,7 +63,7 @@ final class JsonReader {
 
     <T> T read(String input, Class<T> type) {
         String text = TextFile.withoutMark(input);
-        JsonMistakes errors = new JsonMistakes(text);
+        JsonErrors errors = new JsonErrors(text);
         try (JsonParser parser = reader.createParser(text)) {
             JsonToken first = parser.nextToken();
             if (first == null) {

@@ -116,13 +116,13 @@ final class Listener implements AutoCloseable {
         return (InetSocketAddress) channel.localAddress();
     }
 
-    void refuse() {
+    void stopAccepting() {
         channel.close().syncUninterruptibly();
     }
 
     @Override
     public void close() {
-        refuse();
+        stopAccepting();
         connections.close().syncUninterruptibly();
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
     }

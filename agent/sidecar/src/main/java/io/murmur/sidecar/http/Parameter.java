@@ -163,11 +163,11 @@ public record Parameter(
         } catch (IllegalArgumentException | ArithmeticException e) {
             // rejected below
         }
-        throw refused();
+        throw invalid();
     }
 
     /** Returns the 400 error for a value that is not allowed. */
-    public ApiException refused() {
+    public ApiException invalid() {
         return new ApiException(Problem.badRequest(name + " must be " + values));
     }
 }

@@ -32,11 +32,11 @@ public record Problem(
 
     /** Attributes this problem to one change of a batch. */
     public Problem forChange(int index) {
-        return after("changes[" + index + "]");
+        return withContext("changes[" + index + "]");
     }
 
     /** Prepends context to the detail. */
-    public Problem after(String context) {
+    public Problem withContext(String context) {
         return new Problem(type, title, status, context + ": " + detail, copies);
     }
 

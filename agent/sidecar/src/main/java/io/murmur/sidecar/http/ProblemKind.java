@@ -65,7 +65,7 @@ public enum ProblemKind {
     NOT_SAVED(507, "The agent's disk is failing", "The agent cannot write to its disk. With `store.sync: always` the write stays in effect, but a crash may lose it.");
 
     /** The kinds that any route can return: the request is unreadable or not permitted, or the agent failed. */
-    static final Set<ProblemKind> EVERYWHERE = Set.copyOf(EnumSet.of(
+    static final Set<ProblemKind> COMMON = Set.copyOf(EnumSet.of(
             BAD_REQUEST,
             PLAIN,
             TOKEN,
@@ -90,21 +90,21 @@ public enum ProblemKind {
     /** The title of the problem document. */
     final String title;
     /** When the problem occurs, in Markdown for the manual. */
-    final String when;
+    final String cause;
 
     ProblemKind(int status, String title, String when) {
         this.status = status;
         this.title = title;
-        this.when = when;
+        this.cause = when;
     }
 
     /** Returns the name in the manual, which is also the last part of the type. */
-    String word() {
+    String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Returns the type URI of the problem document. */
     String type() {
-        return "urn:murmur:problem:" + word();
+        return "urn:murmur:problem:" + label();
     }
 }

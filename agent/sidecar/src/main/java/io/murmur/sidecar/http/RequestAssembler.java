@@ -49,8 +49,8 @@ final class RequestAssembler extends ChannelDuplexHandler {
     }
 
     /** A request has a body but no valid token. */
-    static final class StrangerException extends Exception {
-        StrangerException() {
+    static final class UnauthenticatedException extends Exception {
+        UnauthenticatedException() {
             super("unauthenticated", null, false, false);
         }
     }
@@ -135,7 +135,7 @@ final class RequestAssembler extends ChannelDuplexHandler {
             } else if (content.content().readableBytes() > bodyBytesMax - body.readableBytes()) {
                 reject(context, request, new TooLongHttpContentException());
             } else if (!reserve(body.readableBytes() + content.content().readableBytes())) {
-                reject(context, request, new BodyBudget.CrowdedException());
+                reject(context, request, new BodyBudget.ExhaustedException());
             } else {
                 body.addComponent(true, content.content().retain());
                 if (content instanceof LastHttpContent) {
@@ -157,11 +157,11 @@ final class RequestAssembler extends ChannelDuplexHandler {
         if (head.decoderResult().isFailure()) {
             reject(context, request, head.decoderResult().cause());
         } else if (hasBody(head) && isAnonymous.test(head)) {
-            reject(context, request, new StrangerException());
+            reject(context, request, new UnauthenticatedException());
         } else if (HttpUtil.getContentLength(head, 0L) > bodyBytesMax) {
             reject(context, request, new TooLongHttpContentException());
         } else if (!reserve(HttpUtil.getContentLength(head, 0L))) {
-            reject(context, request, new BodyBudget.CrowdedException());
+            reject(context, request, new BodyBudget.ExhaustedException());
         } else if (HttpUtil.is100ContinueExpected(head)) {
             var _ = context.writeAndFlush(new DefaultFullHttpResponse(
                     HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE, Unpooled.EMPTY_BUFFER));

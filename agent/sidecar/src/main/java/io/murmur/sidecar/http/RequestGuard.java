@@ -70,9 +70,9 @@ final class RequestGuard {
             case TooLongHttpHeaderException _ ->
                 Problem.of(ProblemKind.HEADER_SIZE, "the limit is " + Listener.LINE_BYTES_MAX + " bytes");
             case TooLongHttpContentException _ -> Problem.of(ProblemKind.BODY_SIZE, "the limit is " + bodyBytesMax + " bytes");
-            case RequestAssembler.StrangerException _ ->
-                TokenAuthenticator.refusal(request.headers().get(HttpHeaderNames.AUTHORIZATION));
-            case BodyBudget.CrowdedException _ -> Problem.of(ProblemKind.BODIES, "retry later");
+            case RequestAssembler.UnauthenticatedException _ ->
+                TokenAuthenticator.unauthorised(request.headers().get(HttpHeaderNames.AUTHORIZATION));
+            case BodyBudget.ExhaustedException _ -> Problem.of(ProblemKind.BODIES, "retry later");
             default -> Problem.badRequest("malformed HTTP");
         };
     }

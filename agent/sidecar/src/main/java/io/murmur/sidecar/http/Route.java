@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param does a one-sentence summary
  * @param parameters the allowed parameters; a request with any other is rejected
  * @param reads the type of the JSON request body, or {@code byte[]} for a raw body; null if the body is ignored
- * @param told the successful responses
+ * @param responses the successful responses
  * @param events the events of a watch
  * @param problems the possible errors, in addition to those common to all routes
  */
@@ -29,7 +29,7 @@ public record Route(
         String does,
         List<Parameter> parameters,
         @Nullable Class<?> reads,
-        List<Told> told,
+        List<Response> responses,
         List<Event> events,
         Set<ProblemKind> problems,
         Handler handler) {
@@ -39,7 +39,7 @@ public record Route(
     /** Handles a request. Runs on a virtual thread and may block. */
     @FunctionalInterface
     public interface Handler {
-        ApiResponse answer(ApiRequest request) throws ApiException;
+        ApiResponse handle(ApiRequest request) throws ApiException;
     }
 
     /**
@@ -49,7 +49,7 @@ public record Route(
      * @param document the type of the JSON body; null if the body is not JSON
      * @param list whether the body is an array of such documents
      */
-    record Told(int status, String type, @Nullable Class<?> document, boolean list) {}
+    record Response(int status, String type, @Nullable Class<?> document, boolean list) {}
 
     /**
      * A server-sent event.
@@ -80,22 +80,22 @@ public record Route(
 
     /** Sets the minimum role, which defaults to read for GET and to write otherwise. */
     public Route needs(AccessRole other) {
-        return new Route(method, path, other, does, parameters, reads, told, events, problems, handler);
+        return new Route(method, path, other, does, parameters, reads, responses, events, problems, handler);
     }
 
     /** Sets the summary. */
     public Route does(String text) {
-        return new Route(method, path, role, text, parameters, reads, told, events, problems, handler);
+        return new Route(method, path, role, text, parameters, reads, responses, events, problems, handler);
     }
 
     /** Sets the allowed parameters. */
     public Route takes(Parameter... these) {
-        return new Route(method, path, role, does, List.of(these), reads, told, events, problems, handler);
+        return new Route(method, path, role, does, List.of(these), reads, responses, events, problems, handler);
     }
 
     /** Declares a JSON request body. */
     public Route reads(Class<?> document) {
-        return new Route(method, path, role, does, parameters, document, told, events, problems, handler);
+        return new Route(method, path, role, does, parameters, document, responses, events, problems, handler);
     }
 
     /** Declares a raw request body. */
@@ -110,23 +110,23 @@ public record Route(
 
     /** Adds a response with any status and media type. */
     public Route tells(int status, String type, @Nullable Class<?> document) {
-        return tells(new Told(status, type, document, false));
+        return tells(new Response(status, type, document, false));
     }
 
     /** Adds a 200 response with an array of JSON documents. */
     public Route tellsListOf(Class<?> document) {
-        return tells(new Told(200, "application/json", document, true));
+        return tells(new Response(200, "application/json", document, true));
     }
 
-    private Route tells(Told added) {
-        List<Told> all = new ArrayList<>(told);
+    private Route tells(Response added) {
+        List<Response> all = new ArrayList<>(responses);
         all.add(added);
         return new Route(method, path, role, does, parameters, reads, List.copyOf(all), events, problems, handler);
     }
 
     /** Adds a 200 response that streams these events. */
     public Route tells(Event... these) {
-        return new Route(method, path, role, does, parameters, reads, told, List.of(these), problems, handler)
+        return new Route(method, path, role, does, parameters, reads, responses, List.of(these), problems, handler)
                 .tells(200, "text/event-stream", null);
     }
 
@@ -140,12 +140,12 @@ public record Route(
         Set<ProblemKind> all = EnumSet.copyOf(List.of(these));
         all.addAll(problems);
         return new Route(
-                method, path, role, does, parameters, reads, told, events, Collections.unmodifiableSet(all), handler);
+                method, path, role, does, parameters, reads, responses, events, Collections.unmodifiableSet(all), handler);
     }
 
     /** Returns whether this route declares the problem. */
-    boolean mayRefuse(Problem problem) {
-        return ProblemKind.EVERYWHERE.stream().anyMatch(kind -> kind.type().equals(problem.type()))
+    boolean declares(Problem problem) {
+        return ProblemKind.COMMON.stream().anyMatch(kind -> kind.type().equals(problem.type()))
                 || problems.stream().anyMatch(kind -> kind.type().equals(problem.type()));
     }
 
@@ -160,7 +160,7 @@ public record Route(
         return path.substring(path.indexOf('}') + 1);
     }
 
-    boolean leadsTo(String requested) {
+    boolean matches(String requested) {
         return path.indexOf('{') < 0
                 ? requested.equals(path)
                 : requested.regionMatches(0, path, 0, path.indexOf('{'))

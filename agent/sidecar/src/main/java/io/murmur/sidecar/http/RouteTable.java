@@ -46,15 +46,15 @@ final class RouteTable {
         String method = request.method().equals("HEAD") ? "GET" : request.method();
         for (Route route : found) {
             if (route.method().equals(method)) {
-                request.check(route.role());
+                request.requireRole(route.role());
                 return handle(route, request);
             }
         }
-        ApiResponse file = page && found.isEmpty() ? SwarmPage.answer(request) : null;
+        ApiResponse file = page && found.isEmpty() ? SwarmPage.serve(request) : null;
         if (file != null) {
             return file;
         }
-        request.check(AccessRole.READ);
+        request.requireRole(AccessRole.READ);
         if (found.isEmpty()) {
             throw new ApiException(Problem.notFound("no such path: " + path));
         }
@@ -67,18 +67,18 @@ final class RouteTable {
     }
 
     private static ApiResponse handle(Route route, ApiRequest request) throws ApiException {
-        request.allow(route.parameters());
+        request.rejectUnknownParameters(route.parameters());
         try {
-            return route.handler().answer(request.by(route));
+            return route.handler().handle(request.withRoute(route));
         } catch (ApiException e) {
-            assert route.mayRefuse(e.problem()) : route.method() + " " + route.path() + " does not declare " + e.problem();
+            assert route.declares(e.problem()) : route.method() + " " + route.path() + " does not declare " + e.problem();
             throw e;
         }
     }
 
     /** Returns the routes for a path. If several templates match, the longest wins. */
     private List<Route> matching(String path) {
-        List<Route> found = routes.stream().filter(route -> route.leadsTo(path)).toList();
+        List<Route> found = routes.stream().filter(route -> route.matches(path)).toList();
         int longest =
                 found.stream().mapToInt(route -> route.path().length()).max().orElse(0);
         return found.stream().filter(route -> route.path().length() == longest).toList();

@@ -73,7 +73,7 @@ public final class Servers implements AutoCloseable {
             // DNS rebinding cannot reach a Unix socket, so any host name is allowed
             RequestGuard guard = new RequestGuard(config.bodyMax().intBytes(), true, List::of);
             socket = SocketServer.start(
-                    Path.of(config.socket()), config.socketUsers(), context(table, guard, access.bySocket()));
+                    Path.of(config.socket()), config.socketUsers(), context(table, guard, access.forUnixSocket()));
         }
     }
 
@@ -98,7 +98,7 @@ public final class Servers implements AutoCloseable {
                 guard,
                 listenerAccess,
                 bodyBytesMax,
-                BodyBudget.fitting(bodyBytesMax),
+                BodyBudget.forHeap(bodyBytesMax),
                 watchers,
                 new RequestThreads(),
                 signals);
@@ -124,8 +124,8 @@ public final class Servers implements AutoCloseable {
      * from one thread.
      */
     public void look() {
-        if (access.look()) {
-            watchers.end();
+        if (access.poll()) {
+            watchers.closeAll();
         }
     }
 

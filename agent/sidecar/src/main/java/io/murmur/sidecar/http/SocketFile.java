@@ -39,7 +39,7 @@ final class SocketFile {
      *
      * @throws IOException if the file exists and is in use, or is not a socket
      */
-    UnixDomainSocketAddress begin() throws IOException {
+    UnixDomainSocketAddress prepare() throws IOException {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             requireStale();
         }

@@ -25,7 +25,7 @@ final class SocketServer implements AutoCloseable {
             throws InterruptedException {
         SocketFile file = new SocketFile(path);
         try {
-            Listener listener = new Listener("api.socket", file.begin(), context);
+            Listener listener = new Listener("api.socket", file.prepare(), context);
             SocketServer server = new SocketServer(file, new ApiServer(context.threads(), listener));
             try {
                 file.publish(permissions);

@@ -42,16 +42,16 @@ final class SwarmPage {
     }
 
     /** Serves a request for the page or one of its files. Returns null for any other request. */
-    static @Nullable ApiResponse answer(ApiRequest request) throws ApiException {
+    static @Nullable ApiResponse serve(ApiRequest request) throws ApiException {
         boolean reads = request.method().equals("GET") || request.method().equals("HEAD");
         if (!reads) {
             return null;
         }
         if (request.path().equals("/")) {
-            return request.accepts("text/html") ? ApiResponse.elsewhere("ui/") : null;
+            return request.accepts("text/html") ? ApiResponse.redirect("ui/") : null;
         }
         if (request.path().equals("/ui")) {
-            return ApiResponse.elsewhere("ui/");
+            return ApiResponse.redirect("ui/");
         }
         Matcher file = FILE.matcher(request.path());
         return file.matches() ? file(file.group(1) == null ? "page.html" : file.group(1)) : null;

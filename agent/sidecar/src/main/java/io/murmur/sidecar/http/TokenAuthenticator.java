@@ -1,7 +1,7 @@
 package io.murmur.sidecar.http;
 
 import io.murmur.sidecar.access.Caller;
-import io.murmur.sidecar.access.FollowedFiles;
+import io.murmur.sidecar.access.ReloadableFiles;
 import io.murmur.sidecar.access.Tokens;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
@@ -22,7 +22,7 @@ final class TokenAuthenticator {
             "send it as \"Authorization: Bearer TOKEN\"; the command line reads it from MURMUR_TOKEN or --token-file");
 
     private final String file;
-    private final FollowedFiles<Tokens> tokens;
+    private final ReloadableFiles<Tokens> tokens;
     private final Troubles troubles;
     private Tokens known;
 
@@ -32,8 +32,8 @@ final class TokenAuthenticator {
         this.troubles = troubles;
         try {
             Path path = Path.of(file);
-            this.tokens = new FollowedFiles<>(List.of(path), () -> Tokens.read(path));
-            this.known = tokens.now();
+            this.tokens = new ReloadableFiles<>(List.of(path), () -> Tokens.read(path));
+            this.known = tokens.current();
         } catch (IOException e) {
             throw new IllegalArgumentException("api.tokens: " + e.getMessage(), e);
         }
@@ -43,25 +43,25 @@ final class TokenAuthenticator {
     Caller caller(HttpHeaders headers) {
         String authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
         return authorization != null && isBearer(authorization)
-                ? tokens.now().caller(authorization.substring(SCHEME.length()).strip())
-                : Caller.STRANGER;
+                ? tokens.current().caller(authorization.substring(SCHEME.length()).strip())
+                : Caller.ANONYMOUS;
     }
 
     /** Reloads the file if it has changed. Returns whether it did. */
-    boolean look() {
-        String error = tokens.look();
+    boolean poll() {
+        String error = tokens.poll();
         if (error.isEmpty()) {
             troubles.end(Trouble.TOKENS, "the token file " + file + " is valid again");
         } else {
             troubles.begin(Trouble.TOKENS, error + ". The API accepts the previous tokens until this is fixed");
         }
         Tokens before = known;
-        known = tokens.now();
+        known = tokens.current();
         return known != before;
     }
 
     /** Returns the 401 problem for a request with this {@code Authorization} header. */
-    static Problem refusal(@Nullable String authorization) {
+    static Problem unauthorised(@Nullable String authorization) {
         return isBearer(authorization) ? UNKNOWN : MISSING;
     }
 

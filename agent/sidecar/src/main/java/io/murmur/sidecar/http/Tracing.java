@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 record Tracing(@Nullable Request request) {
     private static final Tracing NONE = new Tracing(null);
 
-    static Tracing begin(ServerContext server, HttpRequest request, Target target) {
+    static Tracing start(ServerContext server, HttpRequest request, Target target) {
         RequestSignals signals = server.signals();
         return signals == null
                 ? NONE
@@ -45,7 +45,7 @@ record Tracing(@Nullable Request request) {
 
     void end(ApiResponse response) {
         if (request != null) {
-            request.end(response.status, response.failed());
+            request.end(response.status, response.isServerError());
         }
     }
 }

@@ -29,7 +29,7 @@ final class Watchers {
     }
 
     /** Closes all watches, so that their clients must authenticate again. */
-    void end() {
+    void closeAll() {
         for (Channel connection : connections) {
             var _ = connection.close();
         }

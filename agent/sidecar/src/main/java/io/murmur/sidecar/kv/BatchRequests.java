@@ -74,14 +74,14 @@ final class BatchRequests {
             case JointOutcome.Written(List<Entry> applied) -> applied;
             case JointOutcome.Refused(Refusal reason, int draft) ->
                 throw new ApiException(
-                        drafts.size() > 1 ? entries.refusal(reason).forChange(draft) : entries.refusal(reason));
+                        drafts.size() > 1 ? entries.problemFor(reason).forChange(draft) : entries.problemFor(reason));
         };
     }
 
     private ApiResponse delete(ApiRequest request) throws ApiException {
         Scope scope = request.scope();
         KeyPrefixes prefixes = keys.prefixes(request);
-        if (prefixes.areOpen()) {
+        if (prefixes.isUnfiltered()) {
             throw new ApiException(Problem.badRequest("a non-empty prefix or writers is required"));
         }
         List<GuardedDraft> drafts = new ArrayList<>();
@@ -89,7 +89,7 @@ final class BatchRequests {
         view.of(scope).forEach(scope, entry -> {
             byte[] key = entry.keyBytes();
             if (drafts.size() <= DELETED_MAX
-                    && prefixes.begin(key)
+                    && prefixes.matches(key)
                     && view.isShown(entry)
                     && !Entries.isReserved(entry)) {
                 EntryDraft draft = new EntryDraft(Bytes.of(key), new EntryDraft.Deletion(), scope);
@@ -102,7 +102,7 @@ final class BatchRequests {
             try {
                 var _ = apply(drafts.subList(from, to), request);
             } catch (ApiException e) {
-                throw from == 0 ? e : new ApiException(e.problem().after(from + " keys were already deleted"));
+                throw from == 0 ? e : new ApiException(e.problem().withContext(from + " keys were already deleted"));
             }
         }
         return ApiResponse.json(200, new DeletedDocument(deleted, drafts.size() > DELETED_MAX));

@@ -87,7 +87,7 @@ final class ChangeReader {
         if (name == null) {
             throw new ApiException(Problem.badRequest("key is required"));
         }
-        Bytes key = Bytes.of(keys.written(name, change.writers()));
+        Bytes key = Bytes.of(keys.forWrite(name, change.writers()));
         Scope scope = scope(change.scope());
         byte[] value = bytes("value", change.value(), change.valueBase64());
         boolean deletes = Boolean.TRUE.equals(change.delete());
@@ -132,13 +132,13 @@ final class ChangeReader {
                 return scope;
             }
         }
-        throw Parameter.SCOPE.refused();
+        throw Parameter.SCOPE.invalid();
     }
 
     private Lifetime lifetime(WantedChange change, Scope scope) throws ApiException {
         String lifetime = change.lifetime() == null ? "unlimited" : change.lifetime();
         if (Parameter.LIFETIME.values() instanceof Parameter.Choice(List<String> options) && !options.contains(lifetime)) {
-            throw Parameter.LIFETIME.refused();
+            throw Parameter.LIFETIME.invalid();
         }
         return Lifetimes.of(change.ttl(), lifetime, scope, node);
     }

@@ -120,7 +120,7 @@ public final class Entries {
     }
 
     /** Waits until {@code copies} agents have the entry. Throws on timeout. */
-    void spread(Entry entry, int copies, Duration within) throws ApiException {
+    void awaitCopies(Entry entry, int copies, Duration within) throws ApiException {
         if (copies == 1) {
             return;
         }
@@ -137,7 +137,7 @@ public final class Entries {
         View view = node.view();
         view.of(scope).forEach(scope, entry -> {
             if (view.isShown(entry)
-                    && (!prefixes.areOpen() || !isReserved(entry))
+                    && (!prefixes.isUnfiltered() || !isReserved(entry))
                     && matches(entry.keyBytes(), prefixes, after)) {
                 smallest.add(entry);
                 if (smallest.size() > max + 1) {
@@ -177,7 +177,7 @@ public final class Entries {
     }
 
     private static boolean matches(byte[] key, KeyPrefixes prefixes, byte @Nullable [] after) {
-        return prefixes.begin(key) && (after == null || Arrays.compareUnsigned(key, after) > 0);
+        return prefixes.matches(key) && (after == null || Arrays.compareUnsigned(key, after) > 0);
     }
 
     /**
@@ -195,7 +195,7 @@ public final class Entries {
         Hash root = state.root(under, new Hasher());
         ProofDocument proof = proofs.get(new ProofKey(root, keyHash), _ -> prove(state, key, scope, under));
         Entry held = state.get(keyHash);
-        return held != null && view.ends().hide(held) ? proof.over() : proof;
+        return held != null && view.ends().hide(held) ? proof.asExpired() : proof;
     }
 
     public static ProofDocument prove(State state, byte[] key, Scope scope, Scope under) {
@@ -244,7 +244,7 @@ public final class Entries {
 
     private Hash keyHash(byte[] key, Scope scope) throws ApiException {
         if (key.length == 0 || key.length > limits.keyBytesMax()) {
-            throw new ApiException(refusal(Refusal.KEY_SIZE));
+            throw new ApiException(problemFor(Refusal.KEY_SIZE));
         }
         return scope.place(key, new Hasher());
     }
@@ -252,7 +252,7 @@ public final class Entries {
     private Entry awaitEntry(CompletableFuture<Outcome> writing) throws ApiException {
         return switch (patiently(writing)) {
             case Outcome.Written(Entry entry) -> entry;
-            case Outcome.Refused(Refusal reason) -> throw new ApiException(refusal(reason));
+            case Outcome.Refused(Refusal reason) -> throw new ApiException(problemFor(reason));
         };
     }
 
@@ -262,7 +262,7 @@ public final class Entries {
      */
     public void made(CompletableFuture<@Nullable Outcome> writing) throws ApiException {
         if (patiently(writing) instanceof Outcome.Refused(Refusal reason)) {
-            throw new ApiException(refusal(reason));
+            throw new ApiException(problemFor(reason));
         }
     }
 
@@ -291,7 +291,7 @@ public final class Entries {
         }
     }
 
-    Problem refusal(Refusal reason) {
+    Problem problemFor(Refusal reason) {
         return switch (reason) {
             case KEY_SIZE -> Problem.of(ProblemKind.KEY_SIZE, "a key must have 1 to " + limits.keyBytesMax() + " bytes");
             case KEY_OWNER -> Problem.of(ProblemKind.KEY_OWNER, "only its writers may change it");

@@ -5,7 +5,7 @@ import static io.murmur.sidecar.http.Documents.base64;
 import static io.murmur.sidecar.http.Documents.hex;
 import static io.murmur.sidecar.http.Documents.lower;
 import static io.murmur.sidecar.http.Documents.text;
-import static io.murmur.sidecar.http.Documents.unmistakable;
+import static io.murmur.sidecar.http.Documents.displayText;
 
 import io.murmur.protocol.ending.KeyEnds;
 import io.murmur.protocol.gossip.Convergence;
@@ -119,15 +119,15 @@ public final class EntryDocuments {
         /** Returns the key for display, or only the name if the key has writers. */
         public String label() {
             if (writers != null) {
-                return name != null ? unmistakable(name) : BASE64 + nameBase64;
+                return name != null ? displayText(name) : BASE64 + nameBase64;
             }
-            return key != null ? unmistakable(key) : BASE64 + keyBase64;
+            return key != null ? displayText(key) : BASE64 + keyBase64;
         }
 
         /** Returns the value for display. */
         public String content() {
             if (value != null) {
-                return unmistakable(value);
+                return displayText(value);
             }
             return valueBase64 != null ? BASE64 + valueBase64 : reference != null ? "-> " + reference : "";
         }
@@ -171,7 +171,7 @@ public final class EntryDocuments {
             @Nullable String entry,
             @Nullable EntryDocument content,
             @Nullable Boolean ended) {
-        ProofDocument over() {
+        ProofDocument asExpired() {
             return new ProofDocument(
                     verdict, keyBase64, scope, place, under, root, proof, proofBytes, entry, content, true);
         }

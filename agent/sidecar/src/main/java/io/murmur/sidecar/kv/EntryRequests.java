@@ -24,8 +24,8 @@ final class EntryRequests {
     }
 
     ApiResponse read(ApiRequest request) throws ApiException {
-        Entry entry = entries.get(keys.read(request), request.scope());
-        ApiResponse response = Preconditions.of(request).isKnown(entry)
+        Entry entry = entries.get(keys.forRead(request), request.scope());
+        ApiResponse response = Preconditions.of(request).isNotModified(entry)
                 ? ApiResponse.notModified()
                 : request.accepts("application/octet-stream")
                         ? ApiResponse.bytes(entries.value(entry))
@@ -36,7 +36,7 @@ final class EntryRequests {
     ApiResponse put(ApiRequest request) throws ApiException {
         Replication replication = Replication.of(request);
         Entry written = entries.put(
-                keys.written(request),
+                keys.forWrite(request),
                 request.body(),
                 request.scope(),
                 Lifetimes.of(request, node),
@@ -49,14 +49,14 @@ final class EntryRequests {
     ApiResponse delete(ApiRequest request) throws ApiException {
         Replication replication = Replication.of(request);
         Entry deleted =
-                entries.delete(keys.written(request), request.scope(), Preconditions.of(request), request.creation());
+                entries.delete(keys.forWrite(request), request.scope(), Preconditions.of(request), request.creation());
         return awaitCopies(deleted, replication, ApiResponse.json(200, EntryDocument.of(deleted)));
     }
 
     /** Waits for the requested copies. A timeout fails the request but does not undo the write. */
     private ApiResponse awaitCopies(Entry written, Replication replication, ApiResponse response) {
         try {
-            entries.spread(written, replication.copies, replication.within);
+            entries.awaitCopies(written, replication.copies, replication.within);
             return response.wrote(written);
         } catch (ApiException e) {
             return ApiResponse.problem(e.problem()).wrote(written);

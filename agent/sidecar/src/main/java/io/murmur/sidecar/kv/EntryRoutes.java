@@ -106,7 +106,7 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
     }
 
     private ApiResponse proof(ApiRequest request) throws ApiException {
-        return ApiResponse.json(200, entries.proof(keys.read(request), request.scope(), under(request)));
+        return ApiResponse.json(200, entries.proof(keys.forRead(request), request.scope(), under(request)));
     }
 
     /** Maps the {@code under} parameter to a root: this agent's state root, or the one that all groups share. */
@@ -115,6 +115,6 @@ public record EntryRoutes(Node node, Entries entries, RequestKeys keys) implemen
     }
 
     private ApiResponse convergence(ApiRequest request) throws ApiException {
-        return ApiResponse.json(200, entries.convergence(keys.read(request), request.scope()));
+        return ApiResponse.json(200, entries.convergence(keys.forRead(request), request.scope()));
     }
 }

@@ -12,7 +12,7 @@ public final class KeyPrefixes {
     }
 
     /** Returns whether a key is selected. */
-    public boolean begin(byte[] key) {
+    public boolean matches(byte[] key) {
         for (byte[] prefix : all) {
             if (key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length)) {
                 return true;
@@ -22,7 +22,7 @@ public final class KeyPrefixes {
     }
 
     /** Returns whether the request gave no prefix other than the empty one. */
-    public boolean areOpen() {
+    public boolean isUnfiltered() {
         return all.stream().allMatch(prefix -> prefix.length == 0);
     }
 }

@@ -88,7 +88,7 @@ record Preconditions(@Nullable Tags match, @Nullable Tags noneMatch) implements 
     }
 
     /** Returns whether the client already has this version. Throws if {@code If-Match} fails. */
-    boolean isKnown(Entry held) throws ApiException {
+    boolean isNotModified(Entry held) throws ApiException {
         if (!matches(held)) {
             throw new ApiException(unmet(held));
         }

@@ -37,7 +37,7 @@ public final class RequestKeys {
     }
 
     /** Returns the key that a request reads. */
-    public byte[] read(ApiRequest request) throws ApiException {
+    public byte[] forRead(ApiRequest request) throws ApiException {
         return of(request.key(), request.text(Parameter.WRITERS));
     }
 
@@ -58,12 +58,12 @@ public final class RequestKeys {
     }
 
     /** Returns the key that a request writes. Throws if the name is reserved for the agent's internal entries. */
-    byte[] written(ApiRequest request) throws ApiException {
-        return written(request.key(), request.text(Parameter.WRITERS));
+    byte[] forWrite(ApiRequest request) throws ApiException {
+        return forWrite(request.key(), request.text(Parameter.WRITERS));
     }
 
     /** Returns the key for a name and its writers. Throws if the name is reserved. */
-    byte[] written(byte[] name, @Nullable String writers) throws ApiException {
+    byte[] forWrite(byte[] name, @Nullable String writers) throws ApiException {
         byte[] key = of(name, writers);
         OwnedName owned = OwnedName.read(key);
         if (owned != null && owned.isReserved()) {

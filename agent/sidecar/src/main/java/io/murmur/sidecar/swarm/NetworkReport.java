@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record NetworkReport(Node node) {
     private static final double NANOS_PER_MILLI = 1e6;
 
-    NetworkDocument now() {
+    NetworkDocument document() {
         Roster roster = node.view().roster();
         NetworkWatch.Seen seen = node.network().seen();
         Map<String, Integer> members = new TreeMap<>();

@@ -49,7 +49,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services s
                         .does("Counts the agents in the swarm.")
                         .tells(CountDocument.class)
                         .refuses(UNCOUNTED, BUSY, NOT_RUNNING),
-                Route.get("/v1/count/{key}", request -> ApiResponse.json(200, counts.count(keys.read(request))))
+                Route.get("/v1/count/{key}", request -> ApiResponse.json(200, counts.count(keys.forRead(request))))
                         .does("Counts the agents in the swarm, and those that have an entry.")
                         .takes(WRITERS)
                         .tells(CountDocument.class)
@@ -65,7 +65,7 @@ public record SwarmRoutes(Node node, Counts counts, RequestKeys keys, Services s
                         .does("Lists the members that this agent knows.")
                         .takes(TagRoutes.WHERE)
                         .tells(MembersDocument.class),
-                Route.get("/v1/network", request -> ApiResponse.json(200, new NetworkReport(node).now()))
+                Route.get("/v1/network", request -> ApiResponse.json(200, new NetworkReport(node).document()))
                         .does("Returns this agent's network observations and protocol settings.")
                         .tells(NetworkDocument.class),
                 Route.get("/v1/patterns", request -> ApiResponse.json(200, PatternsDocument.of(node)))

@@ -135,11 +135,11 @@ public final class Feed implements Observer {
     }
 
     /** Adds a listener that runs after changes, on any thread. */
-    void listen(Runnable listener) {
+    void addListener(Runnable listener) {
         listeners.add(listener);
     }
 
-    void forget(Runnable listener) {
+    void removeListener(Runnable listener) {
         listeners.remove(listener);
     }
 

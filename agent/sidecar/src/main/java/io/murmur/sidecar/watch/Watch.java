@@ -47,7 +47,7 @@ public final class Watch implements ChangeStream {
      * @param internal whether to include the agents' internal entries even without a prefix
      * @param ends supplies the expiry times of entries
      */
-    public record Wanted(
+    public record Filter(
             @Nullable Scope scope,
             boolean members,
             KeyPrefixes prefixes,
@@ -61,9 +61,9 @@ public final class Watch implements ChangeStream {
                 return members;
             }
             return entry.scope() == scope
-                    && prefixes.begin(entry.keyBytes())
+                    && prefixes.matches(entry.keyBytes())
                     && (change.ended() || !ends.get().hide(entry)) // it may have arrived already expired
-                    && !(prefixes.areOpen() && (EndNote.is(entry) || (!internal && Entries.isReserved(entry))));
+                    && !(prefixes.isUnfiltered() && (EndNote.is(entry) || (!internal && Entries.isReserved(entry))));
         }
 
         @Override
@@ -96,7 +96,7 @@ public final class Watch implements ChangeStream {
     }
 
     /** Resumes after the event {@code lastId}. If that is null or too old, starts with the next change. */
-    public void begin(@Nullable String lastId, long heartbeatNanos) {
+    public void start(@Nullable String lastId, long heartbeatNanos) {
         long resumed = lastId == null ? feed.position() : feed.after(lastId);
         position = resumed < 0 ? feed.position() : resumed;
         stream.say("ready", feed.id(position - 1), "{}");
@@ -104,8 +104,8 @@ public final class Watch implements ChangeStream {
             reset();
         }
         Runnable listener = stream.coalescing(this::drain);
-        feed.listen(listener);
-        stream.begin(heartbeatNanos, () -> feed.forget(listener));
+        feed.addListener(listener);
+        stream.begin(heartbeatNanos, () -> feed.removeListener(listener));
         drain();
     }
 

@@ -23,7 +23,7 @@ import io.murmur.sidecar.http.Route.Event;
 import io.murmur.sidecar.kv.KeyPrefixes;
 import io.murmur.sidecar.kv.RequestKeys;
 import io.murmur.sidecar.node.Node;
-import io.murmur.sidecar.watch.Watch.Wanted;
+import io.murmur.sidecar.watch.Watch.Filter;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import io.murmur.sidecar.watch.WatchDocuments.ResetDocument;
 import java.util.List;
@@ -61,21 +61,21 @@ public final class Watches implements Feature {
         String since = last == null ? request.text(Parameter.SINCE) : last;
         return ApiResponse.stream(channel -> {
             Watch watch = new Watch(new EventStream(channel), feed, name, selection);
-            watch.begin(since, heartbeatNanos);
+            watch.start(since, heartbeatNanos);
             return watch;
         });
     }
 
-    private Wanted filter(ApiRequest request) throws ApiException {
+    private Filter filter(ApiRequest request) throws ApiException {
         KeyPrefixes prefixes = keys.prefixes(request);
         Scope scope = request.scope();
         long self = node.self().id();
         Supplier<KeyEnds> ends = () -> node.view().ends();
         boolean internal = request.choice(Parameter.INTERNAL).equals("show");
         return switch (request.choice(Parameter.OF)) {
-            case "members" -> new Wanted(null, true, prefixes, internal, self, ends);
-            case "all" -> new Wanted(scope, true, prefixes, internal, self, ends);
-            default -> new Wanted(scope, false, prefixes, internal, self, ends);
+            case "members" -> new Filter(null, true, prefixes, internal, self, ends);
+            case "all" -> new Filter(scope, true, prefixes, internal, self, ends);
+            default -> new Filter(scope, false, prefixes, internal, self, ends);
         };
     }
 }

@@ -43,16 +43,16 @@ class ServerCertificateTest {
         Minted second = Minted.of(directory, "second", "RSA", "-1d", 200);
         ServerCertificate certificate = read(first);
         SslContext before = certificate.context();
-        certificate.look();
+        certificate.poll();
         assertSame(before, certificate.context());
         Files.copy(second.certificate(), first.certificate(), StandardCopyOption.REPLACE_EXISTING);
-        certificate.look();
+        certificate.poll();
         assertEquals("", trouble(), "its key may be on its way");
-        certificate.look();
+        certificate.poll();
         assertTrue(trouble().startsWith(first.key() + " is not a valid key for " + first.certificate()), trouble());
         assertSame(before, certificate.context());
         second.replace(first);
-        certificate.look();
+        certificate.poll();
         assertEquals("", trouble());
         assertNotSame(before, certificate.context());
     }
@@ -69,19 +69,19 @@ class ServerCertificateTest {
     @Test
     void reportsACertificateThatExpiresSoon() throws Exception {
         ServerCertificate certificate = read(Minted.of(directory, "long", "EC", "-1d", 90));
-        certificate.look();
+        certificate.poll();
         assertEquals("", trouble());
         now = now.plus(Duration.ofDays(83));
-        certificate.look();
+        certificate.poll();
         assertTrue(trouble().startsWith("the API's certificate expires at "), trouble());
         now = now.plus(Duration.ofDays(7));
-        certificate.look();
+        certificate.poll();
         assertTrue(trouble().startsWith("the API's certificate expired at "), trouble());
         Minted.of(directory, "long", "EC", "+88d", 90);
-        certificate.look();
+        certificate.poll();
         assertEquals("", trouble());
         ServerCertificate brief = read(Minted.of(directory, "brief", "EC", "+89d", 2));
-        brief.look();
+        brief.poll();
         assertEquals("", trouble(), "a short-lived certificate has a shorter warning period");
     }
 

@@ -35,8 +35,8 @@ class TokensTest {
         assertEquals("ada write " + HASH, Tokens.line("ada", AccessRole.WRITE, "secret"));
         Tokens tokens = Tokens.read(file("ada\twrite  " + HASH.toUpperCase(Locale.ROOT) + " \r\n"));
         assertEquals(new Caller("ada", AccessRole.WRITE), tokens.caller("secret"));
-        assertEquals(Caller.STRANGER, tokens.caller("Secret"));
-        assertEquals(Caller.STRANGER, tokens.caller(HASH), "the hash is not a valid token");
+        assertEquals(Caller.ANONYMOUS, tokens.caller("Secret"));
+        assertEquals(Caller.ANONYMOUS, tokens.caller(HASH), "the hash is not a valid token");
     }
 
     @Test

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 class ApiResponseTest {
     @Test
     void onlyA5xxProblemCountsAsAServerError() {
-        assertFalse(ApiResponse.json(503, List.of()).failed());
-        assertFalse(ApiResponse.problem(Problem.of(ProblemKind.NOT_FOUND, "a")).failed());
-        assertTrue(ApiResponse.problem(Problem.of(ProblemKind.INTERNAL, "a")).failed());
+        assertFalse(ApiResponse.json(503, List.of()).isServerError());
+        assertFalse(ApiResponse.problem(Problem.of(ProblemKind.NOT_FOUND, "a")).isServerError());
+        assertTrue(ApiResponse.problem(Problem.of(ProblemKind.INTERNAL, "a")).isServerError());
     }
 }

@@ -25,7 +25,7 @@ class BodyBudgetTest {
         assertTrue(put(first, 600).decoderResult().isSuccess());
         EmbeddedChannel second = connection();
         assertInstanceOf(
-                BodyBudget.CrowdedException.class,
+                BodyBudget.ExhaustedException.class,
                 put(second, 600).decoderResult().cause());
         assertTrue(put(connection(), 400).decoderResult().isSuccess());
     }

@@ -193,13 +193,13 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
         call("Input.insertText", Map.of("text", text));
     }
 
-    void picture(Path file) throws Exception {
+    void screenshot(Path file) throws Exception {
         JsonNode picture = call("Page.captureScreenshot", Map.of("format", "png"));
         Files.write(file, Base64.getDecoder().decode(picture.get("data").asText()));
     }
 
     /** Returns the page's uncaught exceptions and security policy violations. */
-    List<String> faults() {
+    List<String> errors() {
         return List.copyOf(faults);
     }
 

@@ -2,7 +2,7 @@ package io.murmur.sidecar.http;
 
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.http.Route.Event;
-import io.murmur.sidecar.http.Route.Told;
+import io.murmur.sidecar.http.Route.Response;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -32,17 +32,17 @@ record HttpApiPage(List<Route> routes) {
                                         responses(route),
                                         route.role() == AccessRole.ANYBODY
                                                 ? ""
-                                                : route.role().word())));
+                                                : route.role().label())));
     }
 
     private static String responses(Route route) {
-        return route.told().stream()
+        return route.responses().stream()
                 .filter(response -> response.status() == 200 || response.status() == 201)
                 .map(HttpApiPage::body)
                 .collect(Collectors.joining(" or "));
     }
 
-    private static String body(Told response) {
+    private static String body(Response response) {
         Class<?> document = response.document();
         return document != null
                 ? (response.list() ? "list of " : "") + Schemas.name(document)
@@ -84,7 +84,7 @@ record HttpApiPage(List<Route> routes) {
         return table(
                 "| status | kind | cause |",
                 Arrays.stream(ProblemKind.values())
-                        .map(kind -> "| %d | `%s` | %s |".formatted(kind.status, kind.word(), kind.when)));
+                        .map(kind -> "| %d | `%s` | %s |".formatted(kind.status, kind.label(), kind.cause)));
     }
 
     String documents() {
@@ -95,7 +95,7 @@ record HttpApiPage(List<Route> routes) {
                 collect(route.reads(), all);
             }
             Stream.concat(
-                            route.told().stream().map(Told::document),
+                            route.responses().stream().map(Response::document),
                             route.events().stream().map(Event::document))
                     .filter(Objects::nonNull)
                     .forEach(document -> collect(document, all));

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sidecar.testing.TestSwarm;
-import io.murmur.sidecar.http.Wire.Reply;
+import io.murmur.sidecar.http.RawClient.Reply;
 import io.murmur.sidecar.run.Sidecar;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -119,7 +119,7 @@ class HttpIT {
     @ParameterizedTest
     @FieldSource("ROWS")
     void respondsToEveryRequestAndExplainsEveryError(Row row) throws IOException {
-        try (Wire wire = new Wire(API)) {
+        try (RawClient wire = new RawClient(API)) {
             wire.send(row.line + " HTTP/1.1\r\n" + row.headers + "\r\n" + row.body);
             Reply reply = wire.reply(row.line.startsWith("HEAD"));
             assertEquals(row.code, reply.code(), reply.toString());
@@ -134,7 +134,7 @@ class HttpIT {
     @Test
     void respondsToPipelinedRequestsInOrder() throws IOException {
         String version = "GET /v1/version HTTP/1.1\r\n" + HOST;
-        try (Wire wire = new Wire(API)) {
+        try (RawClient wire = new RawClient(API)) {
             wire.send(version + "\r\n"
                     + "PUT /v1/entries/order HTTP/1.1\r\n" + HOST + "Content-Length: 2\r\n\r\nhi"
                     + "HEAD /v1/entries/order HTTP/1.1\r\n" + HOST + "\r\n"
@@ -154,7 +154,7 @@ class HttpIT {
 
     @Test
     void rejectsAnOversizedBodyInOrderAndClosesTheConnection() throws IOException {
-        try (Wire wire = new Wire(API)) {
+        try (RawClient wire = new RawClient(API)) {
             wire.send("GET /v1/version HTTP/1.1\r\n" + HOST + "\r\n"
                     + "PUT /v1/entries/long HTTP/1.1\r\n" + HOST + "Content-Length: 5000\r\n\r\n" + "x".repeat(5000)
                     + "GET /v1/version HTTP/1.1\r\n" + HOST + "\r\n");
@@ -168,7 +168,7 @@ class HttpIT {
 
     @Test
     void sends100ContinueAfterEarlierResponses() throws IOException {
-        try (Wire wire = new Wire(API)) {
+        try (RawClient wire = new RawClient(API)) {
             wire.send("GET /v1/version HTTP/1.1\r\n" + HOST + "\r\n"
                     + "PUT /v1/entries/expected HTTP/1.1\r\n" + HOST
                     + "Content-Length: 3\r\nExpect: 100-continue\r\n\r\n");
@@ -181,14 +181,14 @@ class HttpIT {
 
     @Test
     void http10ClientsGetAConnectionHeaderAndNoChunks() throws IOException {
-        try (Wire wire = new Wire(API)) {
+        try (RawClient wire = new RawClient(API)) {
             wire.send("GET /v1/version HTTP/1.0\r\nConnection: keep-alive\r\n\r\n");
             assertEquals("keep-alive", wire.reply().header("Connection"));
             wire.send("GET /v1/version HTTP/1.0\r\n\r\n");
             assertEquals("close", wire.reply().header("Connection"));
             assertTrue(wire.ended());
         }
-        try (Wire wire = new Wire(API)) {
+        try (RawClient wire = new RawClient(API)) {
             wire.send("GET /v1/watch HTTP/1.0\r\n\r\n");
             List<String> head = new ArrayList<>();
             for (String line = wire.line(); !line.isEmpty(); line = wire.line()) {
@@ -202,7 +202,7 @@ class HttpIT {
     @Test
     void rejectsHttp2AndGarbage() throws IOException {
         for (String input : List.of("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", "\0\1 nonsense\r\n\r\n")) {
-            try (Wire wire = new Wire(API)) {
+            try (RawClient wire = new RawClient(API)) {
                 wire.send(input);
                 assertEquals(input.startsWith("PRI") ? 505 : 400, wire.reply().code());
                 assertTrue(wire.ended());
@@ -225,7 +225,7 @@ class HttpIT {
     }
 
     private static int status(ApiServer server, String line) throws IOException {
-        try (Wire wire = new Wire(server.bound())) {
+        try (RawClient wire = new RawClient(server.bound())) {
             wire.send(line + " HTTP/1.1\r\n" + HOST + "\r\n");
             return wire.reply(line.startsWith("HEAD")).code();
         }

@@ -10,7 +10,7 @@ import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.http.Parameter.Choice;
 import io.murmur.sidecar.http.Parameter.Range;
 import io.murmur.sidecar.http.Route.Event;
-import io.murmur.sidecar.http.Route.Told;
+import io.murmur.sidecar.http.Route.Response;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +126,7 @@ final class OpenApi {
                 route.role() == AccessRole.ANYBODY
                         ? List.of()
                         : List.of(
-                                Map.of(TOKEN, List.of(route.role().word())),
+                                Map.of(TOKEN, List.of(route.role().label())),
                                 Map.of())); // the empty requirement: an agent without tokens
         operation.put("responses", responses(route));
         return operation;
@@ -208,7 +208,7 @@ final class OpenApi {
 
     private Map<String, Object> responses(Route route) {
         Map<String, Object> responses = new TreeMap<>();
-        for (Told declared : route.told()) {
+        for (Response declared : route.responses()) {
             responses.put(String.valueOf(declared.status()), response(route, declared.status()));
         }
         Map<Integer, List<ProblemKind>> problems = route.problems().stream()
@@ -220,7 +220,7 @@ final class OpenApi {
 
     private Map<String, Object> response(Route route, int status) {
         Map<String, Object> contents = Ordered.map();
-        for (Told declared : route.told()) {
+        for (Response declared : route.responses()) {
             if (declared.status() == status && !declared.type().isEmpty()) {
                 contents.put(declared.type(), content(route, declared));
             }
@@ -233,7 +233,7 @@ final class OpenApi {
         return response;
     }
 
-    private Map<String, Object> content(Route route, Told declared) {
+    private Map<String, Object> content(Route route, Response declared) {
         Class<?> document = declared.document();
         if (document != null) {
             Map<String, Object> one = schemas.reference(document);
@@ -259,7 +259,7 @@ final class OpenApi {
 
     private static Map<String, Object> problemResponse(List<ProblemKind> kinds) {
         String description = kinds.stream()
-                .map(kind -> "`" + kind.word() + "`: " + kind.title + ".")
+                .map(kind -> "`" + kind.label() + "`: " + kind.title + ".")
                 .collect(Collectors.joining(" "));
         return Ordered.map("$ref", PROBLEM, "description", description);
     }

@@ -30,7 +30,7 @@ class ServerIT {
         RouteTable table = new RouteTable(List.of(routes));
         RequestGuard guard = new RequestGuard(100, false, List::of);
         return new ServerContext(
-                table, guard, Access.OPEN, 100, BodyBudget.fitting(100), new Watchers(1), threads, null);
+                table, guard, Access.OPEN, 100, BodyBudget.forHeap(100), new Watchers(1), threads, null);
     }
 
     /** Returns a listener with a short idle timeout. */
@@ -51,8 +51,8 @@ class ServerIT {
         });
     }
 
-    private static Wire get(Listener listener, String path) throws IOException {
-        Wire wire = new Wire(listener.bound());
+    private static RawClient get(Listener listener, String path) throws IOException {
+        RawClient wire = new RawClient(listener.bound());
         wire.send("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
         return wire;
     }
@@ -70,7 +70,7 @@ class ServerIT {
         });
         Route fine = Route.get("/fine", _ -> ApiResponse.json(200, List.of()));
         try (Listener listener = listener(failing, fine);
-                Wire wire = get(listener, "/failing")) {
+                RawClient wire = get(listener, "/failing")) {
             assertEquals(500, wire.reply().code());
             wire.send("GET /fine HTTP/1.1\r\nHost: localhost\r\n\r\n");
             assertEquals(200, wire.reply().code());
@@ -89,18 +89,18 @@ class ServerIT {
             return ApiResponse.json(200, List.of());
         });
         Route health = Route.get(Route.HEALTH, _ -> ApiResponse.json(200, List.of()));
-        List<Wire> waiting = new ArrayList<>();
+        List<RawClient> waiting = new ArrayList<>();
         try (Listener listener = listener(slow, health)) {
             for (int i = 0; i < busy; i++) {
                 waiting.add(get(listener, "/slow"));
             }
             started.await();
-            try (Wire wire = get(listener, Route.HEALTH)) {
+            try (RawClient wire = get(listener, Route.HEALTH)) {
                 assertEquals(200, wire.reply().code());
             }
             assertTrue(spinning);
             spinning = false;
-            for (Wire wire : waiting) {
+            for (RawClient wire : waiting) {
                 assertEquals(200, wire.reply().code());
                 wire.close();
             }
@@ -113,10 +113,10 @@ class ServerIT {
         CountDownLatch end = new CountDownLatch(1);
         Route fine = Route.get("/fine", _ -> ApiResponse.json(200, List.of()));
         try (Listener listener = withShortIdleTimeout(slow(started, end), fine);
-                Wire waiting = get(listener, "/slow")) {
+                RawClient waiting = get(listener, "/slow")) {
             started.await();
             for (int i = 0; i < 2; i++) {
-                try (Wire idle = new Wire(listener.bound())) {
+                try (RawClient idle = new RawClient(listener.bound())) {
                     assertTrue(idle.ended());
                 }
                 waiting.send("GET /fine HTTP/1.1\r\nHost: localhost\r\n\r\n");
@@ -136,9 +136,9 @@ class ServerIT {
         CountDownLatch started = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
         try (Listener listener = withShortIdleTimeout(slow(started, end));
-                Wire gone = get(listener, "/slow")) {
+                RawClient gone = get(listener, "/slow")) {
             started.await();
-            gone.finish();
+            gone.shutdownOutput();
             assertTrue(gone.ended());
             end.countDown();
         } finally {

@@ -80,7 +80,7 @@ class SwarmPageBrowserIT {
                     360, browser.evaluate("document.documentElement.scrollWidth").asInt(), "no horizontal overflow");
             assertEquals(0, browser.evaluate("document.images.length").asInt(), "markup is not interpreted");
             assertEquals(MARKUP + " · Murmur", browser.evaluate("document.title").asText());
-            assertEquals(List.of(), browser.faults());
+            assertEquals(List.of(), browser.errors());
         }
     }
 
@@ -109,7 +109,7 @@ class SwarmPageBrowserIT {
                       const dead = '200,30,30';
                       return colours.has(live) && colours.has(dead);
                     })()""");
-            assertEquals(List.of(), browser.faults());
+            assertEquals(List.of(), browser.errors());
         }
     }
 }

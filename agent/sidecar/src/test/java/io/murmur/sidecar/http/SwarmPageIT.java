@@ -9,7 +9,7 @@ import io.murmur.protocol.manual.Page;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.access.Tokens;
 import io.murmur.sidecar.health.Trouble;
-import io.murmur.sidecar.http.Wire.Reply;
+import io.murmur.sidecar.http.RawClient.Reply;
 import io.murmur.sidecar.run.Sidecar;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -62,7 +62,7 @@ class SwarmPageIT {
     }
 
     private static Reply send(InetSocketAddress at, String line, String headers) throws IOException {
-        try (Wire wire = new Wire(at)) {
+        try (RawClient wire = new RawClient(at)) {
             wire.send(line + " HTTP/1.1\r\nHost: 127.0.0.1:" + at.getPort() + "\r\n" + headers + "\r\n");
             return wire.reply(line.startsWith("HEAD"));
         }

@@ -21,7 +21,7 @@ import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.watch.Feed;
 import io.murmur.sidecar.watch.Watch;
-import io.murmur.sidecar.watch.Watch.Wanted;
+import io.murmur.sidecar.watch.Watch.Filter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -74,7 +74,7 @@ final class SyntheticSwarm implements AutoCloseable {
                         new RequestGuard(100, false, List::of),
                         Access.OPEN,
                         100,
-                        BodyBudget.fitting(100),
+                        BodyBudget.forHeap(100),
                         new Watchers(10),
                         threads,
                         null));
@@ -102,7 +102,7 @@ final class SyntheticSwarm implements AutoCloseable {
                 Route.get(
                                 "/v1/watch",
                                 _ -> ApiResponse.stream(channel -> {
-                                    Wanted wanted = new Wanted(
+                                    Filter wanted = new Filter(
                                             Scope.SWARM,
                                             true,
                                             new KeyPrefixes(List.of()),
@@ -110,7 +110,7 @@ final class SyntheticSwarm implements AutoCloseable {
                                             self(),
                                             () -> KeyEnds.NONE);
                                     Watch watch = new Watch(new EventStream(channel), feed, "change", wanted);
-                                    watch.begin(null, TimeUnit.SECONDS.toNanos(10));
+                                    watch.start(null, TimeUnit.SECONDS.toNanos(10));
                                     return watch;
                                 }))
                         .takes(Parameter.OF, Parameter.INTERNAL));

@@ -115,11 +115,11 @@ class TokensIT {
 
     @Test
     void revokingATokenClosesItsWatch() throws Exception {
-        try (Wire wire = new Wire(api.address())) {
+        try (RawClient wire = new RawClient(api.address())) {
             wire.send("GET /v1/watch HTTP/1.1\r\nHost: localhost\r\nAuthorization: bearer " + reader + "\r\n\r\n");
             assertEquals("HTTP/1.1 200 OK", wire.line());
             Files.writeString(file, Tokens.line("anna", AccessRole.ADMIN, admin));
-            assertTrue(wire.toItsEnd().startsWith("date: "));
+            assertTrue(wire.readToEnd().startsWith("date: "));
         }
         assertProblem(401, send(reader, "GET", "/v1/entries"));
         assertEquals(200, code(admin, "GET", "/v1/entries"));
@@ -127,9 +127,9 @@ class TokensIT {
 
     @Test
     void rejectsAnAnonymousRequestBeforeReadingItsBody() throws IOException {
-        try (Wire wire = new Wire(api.address())) {
+        try (RawClient wire = new RawClient(api.address())) {
             wire.send("PUT /v1/entries/a HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1000\r\n\r\n");
-            Wire.Reply reply = wire.reply();
+            RawClient.Reply reply = wire.reply();
             assertEquals(401, reply.code(), reply.toString());
             assertEquals("close", reply.header("Connection"));
         }

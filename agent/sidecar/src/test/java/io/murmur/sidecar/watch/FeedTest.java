@@ -18,7 +18,7 @@ class FeedTest {
     @Test
     void publishesAChangeOnlyOnceReadsReflectIt() {
         AtomicInteger notifications = new AtomicInteger();
-        feed.listen(notifications::incrementAndGet);
+        feed.addListener(notifications::incrementAndGet);
         change(1);
         assertEquals(0, notifications.get());
         assertEquals(0, feed.from(0, 10).changes().size());

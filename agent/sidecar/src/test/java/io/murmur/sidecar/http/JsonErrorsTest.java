@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** JSON errors give a location and mention no Java internals. */
-class JsonMistakesTest {
+class JsonErrorsTest {
     private static final Pattern JAVA =
             Pattern.compile("java\\.|murmur\\.|jackson|Feature|JsonToken|Source|Exception|`\\w");
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** An agent that cannot accept a write returns a problem and leaves its state unchanged. */
-class RefusedWritesIT {
+class RejectedWritesIT {
     private final TestSwarm swarm = new TestSwarm();
 
     @AfterEach

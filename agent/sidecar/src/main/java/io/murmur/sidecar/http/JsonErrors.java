@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rewrites Jackson's errors for the author of a document: with a location, and without Java classes or parser features.
  */
-final class JsonMistakes {
+final class JsonErrors {
     /** Jackson's name for a character, such as {@code ('}' (code 125))}. */
     private static final Pattern CHARACTER =
             Pattern.compile("\\(\\(?(?:'.' \\(|CTRL-CHAR, )code (\\d+)[^)]*\\)\\)", Pattern.DOTALL);
@@ -31,7 +31,7 @@ final class JsonMistakes {
 
     private final String text;
 
-    JsonMistakes(String text) {
+    JsonErrors(String text) {
         this.text = text;
     }
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** A minimal HTTP client that sends raw bytes. */
-final class Wire implements AutoCloseable {
+final class RawClient implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Socket socket;
@@ -34,7 +34,7 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    Wire(InetSocketAddress api) throws IOException {
+    RawClient(InetSocketAddress api) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), api.getPort());
         socket.setSoTimeout(TIMEOUT_MILLIS);
     }
@@ -81,12 +81,12 @@ final class Wire implements AutoCloseable {
     }
 
     /** Reads until the peer closes the connection. */
-    String toItsEnd() throws IOException {
+    String readToEnd() throws IOException {
         return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
     }
 
     /** Half-closes the connection. */
-    void finish() throws IOException {
+    void shutdownOutput() throws IOException {
         socket.shutdownOutput();
     }
 

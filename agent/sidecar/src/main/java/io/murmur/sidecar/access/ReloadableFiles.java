@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the value
  */
-public final class FollowedFiles<T> {
+public final class ReloadableFiles<T> {
     private final List<Path> files;
-    private final Reading<T> loader;
+    private final Loader<T> loader;
     private List<@Nullable FileVersion> versions;
     private String error = "";
     /** The error that the last poll returned. */
@@ -25,13 +25,13 @@ public final class FollowedFiles<T> {
 
     /** Loads the value from the files. */
     @FunctionalInterface
-    public interface Reading<T> {
+    public interface Loader<T> {
         /**
          * Returns the value in the files.
          *
          * @throws IOException with a message for operators, if the files are invalid
          */
-        T read() throws IOException;
+        T load() throws IOException;
     }
 
     /**
@@ -39,11 +39,11 @@ public final class FollowedFiles<T> {
      *
      * @throws IOException if the files are invalid
      */
-    public FollowedFiles(List<Path> files, Reading<T> loader) throws IOException {
+    public ReloadableFiles(List<Path> files, Loader<T> loader) throws IOException {
         this.files = List.copyOf(files);
         this.loader = loader;
         this.versions = versions(files);
-        this.current = loader.read();
+        this.current = loader.load();
     }
 
     private static List<@Nullable FileVersion> versions(List<Path> files) {
@@ -53,12 +53,12 @@ public final class FollowedFiles<T> {
     }
 
     /** Returns the last value that loaded successfully. Thread-safe. */
-    public T now() {
+    public T current() {
         return current;
     }
 
     /** Reloads the files if they have changed. Returns the current error, or an empty string. Not thread-safe. */
-    public String look() {
+    public String poll() {
         List<@Nullable FileVersion> found = versions(files);
         boolean unchanged = found.equals(versions);
         if (unchanged && error.isEmpty()) {
@@ -66,7 +66,7 @@ public final class FollowedFiles<T> {
         }
         versions = found;
         try {
-            current = loader.read();
+            current = loader.load();
             error = "";
         } catch (IOException e) {
             error = String.valueOf(e.getMessage());

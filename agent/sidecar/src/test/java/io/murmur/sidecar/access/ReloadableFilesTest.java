@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FollowedFilesTest {
+class ReloadableFilesTest {
     @TempDir
     private Path directory = Path.of("");
 
@@ -34,34 +34,34 @@ class FollowedFilesTest {
 
     @Test
     void loadsEachChangeOnce() throws IOException {
-        FollowedFiles<Integer> files = new FollowedFiles<>(List.of(file), this::read);
-        assertEquals("", files.look());
+        ReloadableFiles<Integer> files = new ReloadableFiles<>(List.of(file), this::read);
+        assertEquals("", files.poll());
         assertEquals(1, reads);
         Files.writeString(file, "22");
-        assertEquals("", files.look());
-        assertEquals("", files.look());
-        assertEquals(22, files.now());
+        assertEquals("", files.poll());
+        assertEquals("", files.poll());
+        assertEquals(22, files.current());
         assertEquals(2, reads);
     }
 
     @Test
     void keepsTheLastGoodValueAndReportsAPersistentError() throws IOException {
-        FollowedFiles<Integer> files = new FollowedFiles<>(List.of(file), this::read);
+        ReloadableFiles<Integer> files = new ReloadableFiles<>(List.of(file), this::read);
         Files.writeString(file, "half");
-        assertEquals("", files.look(), "the file may be half written");
-        assertEquals("no number", files.look());
-        assertEquals(1, files.now());
+        assertEquals("", files.poll(), "the file may be half written");
+        assertEquals("no number", files.poll());
+        assertEquals(1, files.current());
         Files.delete(file);
-        assertEquals("no number", files.look(), "the previous error stands for one more poll");
-        assertEquals(file.toString(), files.look());
+        assertEquals("no number", files.poll(), "the previous error stands for one more poll");
+        assertEquals(file.toString(), files.poll());
         Files.writeString(file, "333");
-        assertEquals("", files.look());
-        assertEquals(333, files.now());
+        assertEquals("", files.poll());
+        assertEquals(333, files.current());
     }
 
     @Test
     void failsIfTheInitialLoadFails() throws IOException {
         Files.writeString(file, "none");
-        assertThrows(IOException.class, () -> new FollowedFiles<>(List.of(file), this::read));
+        assertThrows(IOException.class, () -> new ReloadableFiles<>(List.of(file), this::read));
     }
 }
