@@ -2,7 +2,7 @@
 openapi: 3.1.0
 info:
   title: Murmur
-  description: "What the workload beside an agent, and the command line, ask of it. `HEAD` is answered wherever `GET` is. Parameters that a path does not know are refused. Fields may be added to answers."
+  description: The API that applications and the command line use to talk to an agent. Every `GET` also supports `HEAD`. Unknown parameters are rejected. Later releases may add fields to responses.
   version: "1"
   license:
     name: Apache License 2.0
@@ -14,12 +14,12 @@ paths:
   /v1/entries:
     get:
       operationId: getEntries
-      summary: Lists entries in the order of their keys. Those that agents write by themselves are shown only for a `prefix` or `writers`.
+      summary: Lists entries in key order. The agents' internal entries are included only with `prefix` or `writers`.
       parameters:
         - name: scope
           in: query
           required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
+          description: The scope of the keys. An entry is identified by its scope and its key.
           schema:
             type: string
             enum:
@@ -30,19 +30,19 @@ paths:
         - name: writers
           in: query
           required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
         - name: prefix
           in: query
           required: false
-          description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
+          description: Selects the keys that start with this prefix. Repeat it to match any of several prefixes.
           schema:
             type: string
         - name: limit
           in: query
           required: false
-          description: The most entries of one page.
+          description: The maximum number of entries in a page.
           schema:
             type: integer
             minimum: 1
@@ -51,7 +51,7 @@ paths:
         - name: after
           in: query
           required: false
-          description: The `next` of the page before.
+          description: The `next` value of the previous page.
           schema:
             type: string
       security:
@@ -72,7 +72,7 @@ paths:
           $ref: "#/components/responses/Problem"
     post:
       operationId: postEntries
-      summary: "Writes and deletes up to 128 entries together: all of them, or none."
+      summary: Writes and deletes up to 128 entries atomically.
       requestBody:
         required: true
         content:
@@ -92,41 +92,41 @@ paths:
                 $ref: "#/components/schemas/Written"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "403":
           $ref: "#/components/responses/Problem"
-          description: "`key-owner`: The key belongs to another agent. `reserved`: The name is the agent's own."
+          description: "`key-owner`: The key belongs to another agent. `reserved`: The name is reserved."
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: There is nothing here."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
     delete:
       operationId: deleteEntries
-      summary: "Deletes all entries whose keys begin with a `prefix`, or that only `writers` may write. One request deletes up to 4,096."
+      summary: "Deletes the entries that match `prefix` or `writers`, up to 4,096 per request."
       parameters:
         - name: scope
           in: query
           required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
+          description: The scope of the keys. An entry is identified by its scope and its key.
           schema:
             type: string
             enum:
@@ -137,13 +137,13 @@ paths:
         - name: writers
           in: query
           required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
         - name: prefix
           in: query
           required: false
-          description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
+          description: Selects the keys that start with this prefix. Repeat it to match any of several prefixes.
           schema:
             type: string
       security:
@@ -159,7 +159,7 @@ paths:
                 $ref: "#/components/schemas/Deleted"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "403":
           $ref: "#/components/responses/Problem"
           description: "`key-owner`: The key belongs to another agent."
@@ -168,39 +168,39 @@ paths:
           description: "`not-found`: There is nothing here."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/entries/{key}:
     get:
       operationId: getEntriesByKey
-      summary: "Reads an entry, or its value alone for `Accept: application/octet-stream`."
+      summary: "Reads an entry, or only its value with `Accept: application/octet-stream`."
       parameters:
         - name: key
           in: path
           required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
           schema:
             type: string
         - name: scope
           in: query
           required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
+          description: The scope of the keys. An entry is identified by its scope and its key.
           schema:
             type: string
             enum:
@@ -211,19 +211,19 @@ paths:
         - name: writers
           in: query
           required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
         - name: If-Match
           in: header
           required: false
-          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+          description: "The entry must have one of these versions, each in quotes. With `*`, the entry must exist."
           schema:
             type: string
         - name: If-None-Match
           in: header
           required: false
-          description: The entry must have none of these versions. With `*` there must be no entry.
+          description: "The entry must have none of these versions. With `*`, the entry must not exist."
           schema:
             type: string
       security:
@@ -245,16 +245,16 @@ paths:
           description: Not Modified
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: There is nothing here."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`elsewhere`: The value is not here. `not-running`: The agent does not answer."
+          description: "`elsewhere`: The value is unavailable. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
     put:
@@ -264,13 +264,13 @@ paths:
         - name: key
           in: path
           required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
           schema:
             type: string
         - name: scope
           in: query
           required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
+          description: The scope of the keys. An entry is identified by its scope and its key.
           schema:
             type: string
             enum:
@@ -281,19 +281,19 @@ paths:
         - name: writers
           in: query
           required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
         - name: ttl
           in: query
           required: false
-          description: "How long the entry stays, such as `30s`, from `1s` to `3650d`. Then it ends by itself."
+          description: "The time to live of the entry, such as `30s`, from `1s` to `3650d`."
           schema:
             type: string
         - name: lifetime
           in: query
           required: false
-          description: With `owner` the entry is there only while the agent that writes it is a live member.
+          description: "With `owner`, the entry exists only while the agent that wrote it is a live member."
           schema:
             type: string
             enum:
@@ -303,7 +303,7 @@ paths:
         - name: copies
           in: query
           required: false
-          description: "Agents that must hold the entry before the answer, this one included."
+          description: "The number of agents, including this one, that must have the entry before the response is sent."
           schema:
             type: integer
             minimum: 1
@@ -319,13 +319,13 @@ paths:
         - name: If-Match
           in: header
           required: false
-          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+          description: "The entry must have one of these versions, each in quotes. With `*`, the entry must exist."
           schema:
             type: string
         - name: If-None-Match
           in: header
           required: false
-          description: The entry must have none of these versions. With `*` there must be no entry.
+          description: "The entry must have none of these versions. With `*`, the entry must not exist."
           schema:
             type: string
       requestBody:
@@ -348,31 +348,31 @@ paths:
                 $ref: "#/components/schemas/Entry"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "403":
           $ref: "#/components/responses/Problem"
-          description: "`key-owner`: The key belongs to another agent. `reserved`: The name is the agent's own."
+          description: "`key-owner`: The key belongs to another agent. `reserved`: The name is reserved."
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: There is nothing here."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -382,13 +382,13 @@ paths:
         - name: key
           in: path
           required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
           schema:
             type: string
         - name: scope
           in: query
           required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
+          description: The scope of the keys. An entry is identified by its scope and its key.
           schema:
             type: string
             enum:
@@ -399,13 +399,13 @@ paths:
         - name: writers
           in: query
           required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
         - name: copies
           in: query
           required: false
-          description: "Agents that must hold the entry before the answer, this one included."
+          description: "The number of agents, including this one, that must have the entry before the response is sent."
           schema:
             type: integer
             minimum: 1
@@ -421,13 +421,13 @@ paths:
         - name: If-Match
           in: header
           required: false
-          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+          description: "The entry must have one of these versions, each in quotes. With `*`, the entry must exist."
           schema:
             type: string
         - name: If-None-Match
           in: header
           required: false
-          description: The entry must have none of these versions. With `*` there must be no entry.
+          description: "The entry must have none of these versions. With `*`, the entry must not exist."
           schema:
             type: string
       security:
@@ -443,48 +443,48 @@ paths:
                 $ref: "#/components/schemas/Entry"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "403":
           $ref: "#/components/responses/Problem"
-          description: "`key-owner`: The key belongs to another agent. `reserved`: The name is the agent's own."
+          description: "`key-owner`: The key belongs to another agent. `reserved`: The name is reserved."
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: There is nothing here."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/proofs/{key}:
     get:
       operationId: getProofsByKey
-      summary: "Proves what is under a key, or that nothing is."
+      summary: "Proves the value of a key, or its absence."
       parameters:
         - name: key
           in: path
           required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
           schema:
             type: string
         - name: scope
           in: query
           required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
+          description: The scope of the keys. An entry is identified by its scope and its key.
           schema:
             type: string
             enum:
@@ -495,13 +495,13 @@ paths:
         - name: writers
           in: query
           required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
         - name: under
           in: query
           required: false
-          description: "The root that the proof leads to: that of this agent's `state`, or the one that all groups of the `swarm` share."
+          description: "The root to prove against: this agent's `state` root, or the `swarm` root that all groups share."
           schema:
             type: string
             enum:
@@ -521,7 +521,7 @@ paths:
                 $ref: "#/components/schemas/Proof"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: There is nothing here."
@@ -530,18 +530,18 @@ paths:
   /v1/convergence/{key}:
     get:
       operationId: getConvergenceByKey
-      summary: Estimates how far the swarm agrees on an entry.
+      summary: Estimates how far an entry has spread.
       parameters:
         - name: key
           in: path
           required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
           schema:
             type: string
         - name: scope
           in: query
           required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
+          description: The scope of the keys. An entry is identified by its scope and its key.
           schema:
             type: string
             enum:
@@ -552,7 +552,7 @@ paths:
         - name: writers
           in: query
           required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
       security:
@@ -568,24 +568,24 @@ paths:
                 $ref: "#/components/schemas/Convergence"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: There is nothing here."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent does not answer."
+          description: "`not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/watch:
     get:
       operationId: getWatch
-      summary: "Follows changes of entries and members, as server-sent events."
+      summary: "Watches changes to entries and members, as server-sent events."
       parameters:
         - name: scope
           in: query
           required: false
-          description: The scope of the keys. An entry is named by its scope and its key.
+          description: The scope of the keys. An entry is identified by its scope and its key.
           schema:
             type: string
             enum:
@@ -596,19 +596,19 @@ paths:
         - name: writers
           in: query
           required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
         - name: prefix
           in: query
           required: false
-          description: "Only keys that begin with this text. It may be repeated, for keys that begin with any of them."
+          description: Selects the keys that start with this prefix. Repeat it to match any of several prefixes.
           schema:
             type: string
         - name: of
           in: query
           required: false
-          description: What to follow.
+          description: What to watch.
           schema:
             type: string
             enum:
@@ -619,7 +619,7 @@ paths:
         - name: internal
           in: query
           required: false
-          description: Whether a watch without `prefix` and `writers` has the entries that agents write for themselves. A list hides them.
+          description: Whether a watch without `prefix` or `writers` includes the agents' internal entries. A list always hides them.
           schema:
             type: string
             enum:
@@ -629,13 +629,13 @@ paths:
         - name: since
           in: query
           required: false
-          description: The `id` of the last event that was received.
+          description: The `id` of the last event received. The watch resumes after it.
           schema:
             type: string
         - name: Last-Event-ID
           in: header
           required: false
-          description: "The same as `since`, and wins over it."
+          description: "The same as `since`, but takes precedence."
           schema:
             type: string
       security:
@@ -651,13 +651,13 @@ paths:
                 type: string
               x-events:
                 - event: ready
-                  description: The watch has begun.
+                  description: The watch has started.
                 - event: change
                   description: An entry or a member has changed.
                   data:
                     $ref: "#/components/schemas/Change"
                 - event: reset
-                  description: "Changes were missed: read everything anew."
+                  description: "Changes were missed: read the current state again."
                   data:
                     $ref: "#/components/schemas/Reset"
         "404":
@@ -671,7 +671,7 @@ paths:
   /v1/count:
     get:
       operationId: getCount
-      summary: Counts the agents of the swarm.
+      summary: Counts the agents in the swarm.
       security:
         - token:
             - read
@@ -685,27 +685,27 @@ paths:
                 $ref: "#/components/schemas/Count"
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent does not answer. `uncounted`: Nobody answers."
+          description: "`not-running`: The agent is not responding. `uncounted`: The count is unavailable."
         default:
           $ref: "#/components/responses/Problem"
   /v1/count/{key}:
     get:
       operationId: getCountByKey
-      summary: "Counts the agents of the swarm, and those of them that hold an entry."
+      summary: "Counts the agents in the swarm, and those that have an entry."
       parameters:
         - name: key
           in: path
           required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
           schema:
             type: string
         - name: writers
           in: query
           required: false
-          description: "The only agents that may write the key: names or ids with commas between, or `self`. They are a part of the key."
+          description: "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key."
           schema:
             type: string
       security:
@@ -721,22 +721,22 @@ paths:
                 $ref: "#/components/schemas/Count"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: There is nothing here."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent does not answer. `uncounted`: Nobody answers."
+          description: "`not-running`: The agent is not responding. `uncounted`: The count is unavailable."
         default:
           $ref: "#/components/responses/Problem"
   /v1/members:
     get:
       operationId: getMembers
-      summary: Lists the agents that this one knows.
+      summary: Lists the members that this agent knows.
       parameters:
         - name: where
           in: query
@@ -760,7 +760,7 @@ paths:
   /v1/network:
     get:
       operationId: getNetwork
-      summary: "Shows what this agent sees of its network, and its settings of the protocol."
+      summary: Returns this agent's network observations and protocol settings.
       security:
         - token:
             - read
@@ -777,7 +777,7 @@ paths:
   /v1/patterns:
     get:
       operationId: getPatterns
-      summary: Shows what the agents of the swarm do together.
+      summary: Lists the patterns of collective behaviour in the swarm.
       security:
         - token:
             - read
@@ -794,12 +794,12 @@ paths:
   /v1/members/{id}:
     delete:
       operationId: deleteMembersById
-      summary: Takes a dead member out of service.
+      summary: "Forgets a dead member, which then counts as left."
       parameters:
         - name: id
           in: path
           required: true
-          description: "The id of the member, as `GET /v1/members` shows it."
+          description: "The id of the member, as listed by `GET /v1/members`."
           schema:
             type: string
       security:
@@ -821,13 +821,13 @@ paths:
           description: "`not-dead`: The member is not dead."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent speaks with this agent's key. `not-running`: The agent does not answer."
+          description: "`identity`: Another agent has this agent's identity. `not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
   /v1/tree:
     get:
       operationId: getTree
-      summary: Shows the groups that this agent is in or below.
+      summary: Returns this agent's group and the groups above it.
       security:
         - token:
             - read
@@ -847,7 +847,7 @@ paths:
   /v1/leader:
     get:
       operationId: getLeader
-      summary: Shows the leader of this agent's group.
+      summary: Returns the leader of this agent's group.
       security:
         - token:
             - read
@@ -867,7 +867,7 @@ paths:
   /v1/leader/watch:
     get:
       operationId: getLeaderWatch
-      summary: "Follows the leader of this agent's group, as server-sent events."
+      summary: "Watches the leader of this agent's group, as server-sent events."
       security:
         - token:
             - read
@@ -881,7 +881,7 @@ paths:
                 type: string
               x-events:
                 - event: leader
-                  description: "The leader, its term, or whether it may act. The first event comes at once."
+                  description: "The leader, its term or this agent's right to act changed. The first event is sent immediately."
                   data:
                     $ref: "#/components/schemas/Leader"
         "404":
@@ -895,7 +895,7 @@ paths:
   /v1/questions:
     get:
       operationId: getQuestions
-      summary: "Lists the open questions, the last results, and the voters."
+      summary: "Lists the open questions, recent results, and the voters."
       security:
         - token:
             - read
@@ -909,7 +909,7 @@ paths:
                 $ref: "#/components/schemas/Questions"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`no-authority`: This swarm decides nothing."
+          description: "`no-authority`: Voting is not configured."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -934,31 +934,31 @@ paths:
                 $ref: "#/components/schemas/Question"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`no-authority`: This swarm decides nothing."
+          description: "`no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait. `questions`: Too many open questions."
+          description: "`busy`: The agent is busy. `questions`: Too many open questions."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/questions/{question}:
@@ -969,7 +969,7 @@ paths:
         - name: question
           in: path
           required: true
-          description: "The id of the question, or as much of its beginning as no other question has."
+          description: "The id of the question, or a unique prefix of it."
           schema:
             type: string
         - name: wait
@@ -992,20 +992,20 @@ paths:
                 $ref: "#/components/schemas/Question"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: This swarm decides nothing."
+          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent does not answer."
+          description: "`not-running`: The agent is not responding."
         default:
           $ref: "#/components/responses/Problem"
     delete:
       operationId: deleteQuestionsByQuestion
-      summary: Takes back a question that this agent asked. The voters agree on that too.
+      summary: Cancels a question that this agent asked. The voters must agree on the cancellation.
       parameters:
         - name: question
           in: path
           required: true
-          description: "The id of the question, or as much of its beginning as no other question has."
+          description: "The id of the question, or a unique prefix of it."
           schema:
             type: string
       security:
@@ -1021,45 +1021,45 @@ paths:
                 $ref: "#/components/schemas/Question"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "403":
           $ref: "#/components/responses/Problem"
           description: "`key-owner`: The key belongs to another agent."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: This swarm decides nothing."
+          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet. `closed`: The question has a result."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/questions/{question}/answer:
     put:
       operationId: putQuestionsByQuestionAnswer
-      summary: "Answers a question in the name of this agent, once and for all."
+      summary: Answers a question on behalf of this agent. The answer is final.
       parameters:
         - name: question
           in: path
           required: true
-          description: "The id of the question, or as much of its beginning as no other question has."
+          description: "The id of the question, or a unique prefix of it."
           schema:
             type: string
       requestBody:
@@ -1084,27 +1084,27 @@ paths:
           description: "`not-a-voter`: The agent is no voter."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: This swarm decides nothing."
+          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet. `closed`: The question has a result. `answered`: The agent has answered."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`identity`: Another agent speaks with this agent's key. `not-running`: The agent does not answer."
+          description: "`identity`: Another agent has this agent's identity. `not-running`: The agent is not responding."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`not-saved`: The agent's disk fails."
+          description: "`not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/decisions/{question}/certificate:
     get:
       operationId: getDecisionsByQuestionCertificate
-      summary: Proves the result of a question to a stranger.
+      summary: Returns the certificate with which a third party can verify a result.
       parameters:
         - name: question
           in: path
           required: true
-          description: "The id of the question, or as much of its beginning as no other question has."
+          description: "The id of the question, or a unique prefix of it."
           schema:
             type: string
       security:
@@ -1120,7 +1120,7 @@ paths:
                 $ref: "#/components/schemas/Certificate"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: This swarm decides nothing."
+          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
@@ -1129,7 +1129,7 @@ paths:
   /v1/voters:
     get:
       operationId: getVoters
-      summary: "Lists the voters, and what became of their votes."
+      summary: "Lists the voters, and the history of their standing."
       security:
         - token:
             - read
@@ -1143,13 +1143,13 @@ paths:
                 $ref: "#/components/schemas/Voters"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`no-authority`: This swarm decides nothing."
+          description: "`no-authority`: Voting is not configured."
         default:
           $ref: "#/components/responses/Problem"
   /v1/voters/{voter}/evidence:
     get:
       operationId: getVotersByVoterEvidence
-      summary: Proves that a voter lied. The voter is named by its name or id.
+      summary: "Returns the proof that a voter, given by name or id, signed conflicting messages."
       parameters:
         - name: voter
           in: path
@@ -1170,7 +1170,7 @@ paths:
                 $ref: "#/components/schemas/Evidence"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: This swarm decides nothing."
+          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
@@ -1179,7 +1179,7 @@ paths:
   /v1/epoch:
     get:
       operationId: getEpoch
-      summary: Proves the present voters to their authority.
+      summary: "Returns the proof of the current voter set, for the authority."
       security:
         - token:
             - read
@@ -1193,7 +1193,7 @@ paths:
                 $ref: "#/components/schemas/Trail"
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`not-found`: There is nothing here. `no-authority`: This swarm decides nothing."
+          description: "`not-found`: There is nothing here. `no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
           description: "`no-voters`: There are no voters yet."
@@ -1201,7 +1201,7 @@ paths:
           $ref: "#/components/responses/Problem"
     post:
       operationId: postEpoch
-      summary: Tells the swarm its voters. The body is the file that `murmur ca found` makes.
+      summary: Publishes a voter set. The body is the file that `murmur ca found` writes.
       requestBody:
         required: true
         content:
@@ -1222,40 +1222,40 @@ paths:
                 $ref: "#/components/schemas/Epoch"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "403":
           $ref: "#/components/responses/Problem"
           description: "`forged`: The authority did not sign this."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`no-authority`: This swarm decides nothing."
+          description: "`no-authority`: Voting is not configured."
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`founded`: There are other voters already."
+          description: "`founded`: A different voter set exists."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/revocations:
     post:
       operationId: postRevocations
-      summary: Tells the swarm that a passport holds no longer. The body is a file that `murmur ca revoke` makes.
+      summary: Publishes a revocation. The body is a file that `murmur ca revoke` writes.
       requestBody:
         required: true
         content:
@@ -1276,48 +1276,48 @@ paths:
                 $ref: "#/components/schemas/Revocation"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "403":
           $ref: "#/components/responses/Problem"
           description: "`forged`: The authority did not sign this."
         "404":
           $ref: "#/components/responses/Problem"
-          description: "`no-authority`: This swarm decides nothing."
+          description: "`no-authority`: Voting is not configured."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger/{key}:
     get:
       operationId: getLedgerByKey
-      summary: "Reads a key of the ledger, or its value alone for `Accept: application/octet-stream`."
+      summary: "Reads a ledger key, or only its value with `Accept: application/octet-stream`."
       parameters:
         - name: key
           in: path
           required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
           schema:
             type: string
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       security:
@@ -1343,35 +1343,35 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         default:
           $ref: "#/components/responses/Problem"
     put:
       operationId: putLedgerByKey
-      summary: "Writes the body to a key of the ledger. A condition is one version to match, or `If-None-Match: *`."
+      summary: "Writes the body to a ledger key. The condition is `If-Match` with one version, or `If-None-Match: *`."
       parameters:
         - name: key
           in: path
           required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
           schema:
             type: string
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
         - name: If-Match
           in: header
           required: false
-          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+          description: "The entry must have one of these versions, each in quotes. With `*`, the entry must exist."
           schema:
             type: string
         - name: If-None-Match
           in: header
           required: false
-          description: The entry must have none of these versions. With `*` there must be no entry.
+          description: "The entry must have none of these versions. With `*`, the entry must not exist."
           schema:
             type: string
       requestBody:
@@ -1397,41 +1397,41 @@ paths:
           description: "`no-ledger`: This agent has no ledger."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room."
+          description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
     delete:
       operationId: deleteLedgerByKey
-      summary: "Deletes a key of the ledger, and tells the version that it had."
+      summary: "Deletes a ledger key, and returns the version that it had."
       parameters:
         - name: key
           in: path
           required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
           schema:
             type: string
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
         - name: If-Match
           in: header
           required: false
-          description: "The entry must have one of these versions, each in quotes. With `*` any entry will do."
+          description: "The entry must have one of these versions, each in quotes. With `*`, the entry must exist."
           schema:
             type: string
       security:
@@ -1450,30 +1450,30 @@ paths:
           description: "`no-ledger`: This agent has no ledger."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room."
+          description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger-proofs/{key}:
     get:
       operationId: getLedger-proofsByKey
-      summary: "Proves what is under a key of the ledger, or that nothing is."
+      summary: Returns a proof of a ledger key's value or absence.
       parameters:
         - name: key
           in: path
           required: true
-          description: "The key. A `/` in it may be written as it is, or as `%2F`."
+          description: The key. A `/` in it may be literal or encoded as `%2F`.
           schema:
             type: string
         - name: version
@@ -1485,7 +1485,7 @@ paths:
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       security:
@@ -1504,30 +1504,30 @@ paths:
           description: "`no-ledger`: This agent has no ledger."
         "410":
           $ref: "#/components/responses/Problem"
-          description: "`compacted`: These changes are no longer kept."
+          description: "`compacted`: The changes have been compacted."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`not-running`: The agent does not answer. `no-quorum`: The ledger does not answer."
+          description: "`not-running`: The agent is not responding. `no-quorum`: The ledger is unavailable."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger:
     get:
       operationId: getLedger
-      summary: "Lists keys of the ledger in their order, up to 1,000 a page."
+      summary: "Lists ledger keys in sorted order, up to 1,000 a page."
       parameters:
         - name: prefix
           in: query
           required: false
-          description: Only keys of the ledger that begin with this text.
+          description: Only ledger keys with this prefix.
           schema:
             type: string
         - name: limit
           in: query
           required: false
-          description: The most entries of one page.
+          description: The maximum number of entries in a page.
           schema:
             type: integer
             minimum: 1
@@ -1536,19 +1536,19 @@ paths:
         - name: after
           in: query
           required: false
-          description: The `next` of the page before.
+          description: The `next` value of the previous page.
           schema:
             type: string
         - name: snapshot
           in: query
           required: false
-          description: "`new` reads all pages at one moment. For the next pages, give this agent the `snapshot` of the first within a minute."
+          description: "`new` reads all pages from one snapshot. For later pages, send the returned `snapshot` to the same agent within a minute."
           schema:
             type: string
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       security:
@@ -1567,23 +1567,23 @@ paths:
           description: "`no-ledger`: This agent has no ledger."
         "410":
           $ref: "#/components/responses/Problem"
-          description: "`compacted`: These changes are no longer kept."
+          description: "`compacted`: The changes have been compacted."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         default:
           $ref: "#/components/responses/Problem"
     post:
       operationId: postLedger
-      summary: "Takes all steps of a transaction at one moment, or none."
+      summary: Applies the steps of a transaction atomically.
       parameters:
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       requestBody:
@@ -1611,36 +1611,36 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room."
+          description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger-watch:
     get:
       operationId: getLedger-watch
-      summary: "Follows keys of the ledger, as server-sent events."
+      summary: Streams changes to ledger keys as server-sent events.
       parameters:
         - name: prefix
           in: query
           required: false
-          description: Only keys of the ledger that begin with this text.
+          description: Only ledger keys with this prefix.
           schema:
             type: string
         - name: since
           in: query
           required: false
-          description: The `id` of the last event that was received.
+          description: The `id` of the last event received. The watch resumes after it.
           schema:
             type: string
         - name: Last-Event-ID
           in: header
           required: false
-          description: "The same as `since`, and wins over it."
+          description: "The same as `since`, but takes precedence."
           schema:
             type: string
       security:
@@ -1656,7 +1656,7 @@ paths:
                 type: string
               x-events:
                 - event: ready
-                  description: The watch has begun.
+                  description: The watch has started.
                 - event: change
                   description: "A key was written, or deleted if its version is 0."
                   data:
@@ -1664,11 +1664,11 @@ paths:
                 - event: progress
                   description: Only other keys have changed. Resume after this event.
                 - event: unavailable
-                  description: "A shard cannot be reached, and the watch ends: resume it at any agent."
+                  description: "A shard is unreachable, and the watch ends: resume it at any agent."
                   data:
                     $ref: "#/components/schemas/Reset"
                 - event: reset
-                  description: "Changes were missed, and the watch ends: list the keys anew."
+                  description: "Changes were missed, and the watch ends: list the keys again."
                   data:
                     $ref: "#/components/schemas/Reset"
         "404":
@@ -1676,19 +1676,19 @@ paths:
           description: "`no-ledger`: This agent has no ledger."
         "410":
           $ref: "#/components/responses/Problem"
-          description: "`compacted`: These changes are no longer kept."
+          description: "`compacted`: The changes have been compacted."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches. `contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger-status:
     get:
       operationId: getLedger-status
-      summary: "Shows the shards of the ledger, after asking their replicas."
+      summary: "Shows the shards of the ledger, after querying their replicas."
       security:
         - token:
             - read
@@ -1708,7 +1708,7 @@ paths:
   /v1/ledger-backups:
     post:
       operationId: postLedger-backups
-      summary: Streams a backup of one moment. It is complete only if its checksum is right.
+      summary: Streams a consistent backup. It is complete only if its checksum matches.
       security:
         - token:
             - admin
@@ -1726,19 +1726,19 @@ paths:
           description: "`no-ledger`: This agent has no ledger."
         "410":
           $ref: "#/components/responses/Problem"
-          description: "`compacted`: These changes are no longer kept."
+          description: "`compacted`: The changes have been compacted."
         "429":
           $ref: "#/components/responses/Problem"
           description: "`watchers`: Too many watches. `contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger-restores:
     post:
       operationId: postLedger-restores
-      summary: "Begins a restore: drops all keys, and serves none until the restore is finished."
+      summary: "Starts a restore: drops all keys, and serves none until the restore is finished."
       requestBody:
         required: true
         content:
@@ -1767,13 +1767,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room."
+          description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger-restores/{restore}/rows:
@@ -1809,13 +1809,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room."
+          description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
   /v1/ledger-restores/{restore}/finish:
@@ -1844,7 +1844,7 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
@@ -1853,12 +1853,12 @@ paths:
   /v1/ledger-erasures:
     post:
       operationId: postLedger-erasures
-      summary: Has all replicas remove deleted and overwritten values from their files.
+      summary: Makes all replicas remove deleted and overwritten values from their files.
       parameters:
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       security:
@@ -1877,7 +1877,7 @@ paths:
           description: "`no-ledger`: This agent has no ledger."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sessions:
@@ -1888,7 +1888,7 @@ paths:
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       security:
@@ -1910,7 +1910,7 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         default:
           $ref: "#/components/responses/Problem"
     post:
@@ -1927,7 +1927,7 @@ paths:
         - name: lockDelay
           in: query
           required: false
-          description: Whether the session keeps its locks until it expires when it is ended without `force`.
+          description: Whether a session that is deleted without `force` keeps its locks until it expires.
           schema:
             type: string
             enum:
@@ -1937,7 +1937,7 @@ paths:
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       security:
@@ -1959,13 +1959,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room."
+          description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
   /v1/sessions/{session}:
@@ -1982,7 +1982,7 @@ paths:
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       security:
@@ -2004,13 +2004,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room."
+          description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -2026,7 +2026,7 @@ paths:
         - name: force
           in: query
           required: false
-          description: "Whether to release the locks at once, even if the session has a lock delay."
+          description: "Whether to release the locks immediately, even if the session has a lock delay."
           schema:
             type: string
             enum:
@@ -2036,7 +2036,7 @@ paths:
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       security:
@@ -2054,13 +2054,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room."
+          description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
   /v1/locks/{lock}:
@@ -2077,7 +2077,7 @@ paths:
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       security:
@@ -2099,12 +2099,12 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         default:
           $ref: "#/components/responses/Problem"
     put:
       operationId: putLocksByLock
-      summary: Takes a lock for a session. The body is a text that others read of the holder.
+      summary: Acquires a lock for a session. The body is a text that others can read while it is held.
       parameters:
         - name: lock
           in: path
@@ -2115,13 +2115,13 @@ paths:
         - name: session
           in: query
           required: true
-          description: The id of the session. It must be given.
+          description: The id of the session. Required.
           schema:
             type: string
         - name: permits
           in: query
           required: false
-          description: How many sessions may hold the lock. All of them must say the same.
+          description: How many sessions may hold the lock. All must specify the same number.
           schema:
             type: integer
             minimum: 1
@@ -2137,7 +2137,7 @@ paths:
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       requestBody:
@@ -2169,13 +2169,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room."
+          description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -2191,13 +2191,13 @@ paths:
         - name: session
           in: query
           required: true
-          description: The id of the session. It must be given.
+          description: The id of the session. Required.
           schema:
             type: string
         - name: deadline
           in: query
           required: false
-          description: "How long the ledger tries, up to `1m`. Without it, `ledger.deadline`."
+          description: "How long the agent retries the request, up to `1m`. The default is `ledger.deadline`."
           schema:
             type: string
       security:
@@ -2215,13 +2215,13 @@ paths:
           description: "`contended`: The ledger is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`no-quorum`: The ledger does not answer."
+          description: "`no-quorum`: The ledger is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
           description: "`outcome-unknown`: The outcome is unknown."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room."
+          description: "`full`: Out of capacity."
         default:
           $ref: "#/components/responses/Problem"
   /v1/events/{name}:
@@ -2267,25 +2267,25 @@ paths:
                 $ref: "#/components/schemas/Event"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait. `events`: Too many events."
+          description: "`busy`: The agent is busy. `events`: Too many events."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/queries/{name}:
@@ -2338,25 +2338,25 @@ paths:
                 $ref: "#/components/schemas/Query"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait. `events`: Too many events."
+          description: "`busy`: The agent is busy. `events`: Too many events."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer. `uncounted`: Nobody answers."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding. `uncounted`: The count is unavailable."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/events:
@@ -2373,13 +2373,13 @@ paths:
         - name: since
           in: query
           required: false
-          description: The `id` of the last event that was received.
+          description: The `id` of the last event received. The watch resumes after it.
           schema:
             type: string
         - name: Last-Event-ID
           in: header
           required: false
-          description: "The same as `since`, and wins over it."
+          description: "The same as `since`, but takes precedence."
           schema:
             type: string
       security:
@@ -2575,31 +2575,31 @@ paths:
                 $ref: "#/components/schemas/Instance"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "403":
           $ref: "#/components/responses/Problem"
-          description: "`reach`: The check reaches too far."
+          description: "`reach`: Health check not allowed."
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`file`: The configuration file says this."
+          description: "`file`: Defined in the configuration file."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait. `services`: Too many services."
+          description: "`busy`: The agent is busy. `services`: Too many services."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -2627,31 +2627,31 @@ paths:
           description: No Content
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "404":
           $ref: "#/components/responses/Problem"
           description: "`not-found`: There is nothing here."
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`file`: The configuration file says this."
+          description: "`file`: Defined in the configuration file."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/services/{service}/watch:
@@ -2827,25 +2827,25 @@ paths:
                 $ref: "#/components/schemas/Tags"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -2871,25 +2871,25 @@ paths:
                 $ref: "#/components/schemas/Tags"
         "400":
           $ref: "#/components/responses/Problem"
-          description: "`key-size`: The key is too long."
+          description: "`key-size`: Invalid key length."
         "412":
           $ref: "#/components/responses/Problem"
-          description: "`precondition`: The entry is not as required."
+          description: "`precondition`: Precondition failed."
         "413":
           $ref: "#/components/responses/Problem"
-          description: "`value-size`: The value is too long."
+          description: "`value-size`: The value is too large."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         "503":
           $ref: "#/components/responses/Problem"
-          description: "`clock`: The agent's clock is wrong. `identity`: Another agent speaks with this agent's key. `leaving`: The agent is leaving. `not-running`: The agent does not answer."
+          description: "`clock`: The agent's clock is wrong. `identity`: Another agent has this agent's identity. `leaving`: The agent is leaving. `not-running`: The agent is not responding."
         "504":
           $ref: "#/components/responses/Problem"
-          description: "`copies`: Fewer copies than asked for."
+          description: "`copies`: Fewer copies than requested."
         "507":
           $ref: "#/components/responses/Problem"
-          description: "`full`: There is no room. `not-saved`: The agent's disk fails."
+          description: "`full`: Out of capacity. `not-saved`: The agent's disk is failing."
         default:
           $ref: "#/components/responses/Problem"
   /v1/reload:
@@ -2909,7 +2909,7 @@ paths:
                 $ref: "#/components/schemas/Reload"
         "409":
           $ref: "#/components/responses/Problem"
-          description: "`configuration`: The configuration is wrong. `cut`: Agents would be cut off."
+          description: "`configuration`: Invalid configuration. `cut`: Agents would be cut off."
         default:
           $ref: "#/components/responses/Problem"
   /v1/keys:
@@ -2948,7 +2948,7 @@ paths:
           description: "`key-file`: The agent cannot change its keys. `cut`: Agents would be cut off."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         default:
           $ref: "#/components/responses/Problem"
   /v1/keys/{id}:
@@ -2959,7 +2959,7 @@ paths:
         - name: id
           in: path
           required: true
-          description: "The id of the swarm's key, as `GET /v1/keys` shows it."
+          description: "The id of the swarm key, as listed by `GET /v1/keys`."
           schema:
             type: string
       security:
@@ -2981,7 +2981,7 @@ paths:
           description: "`cut`: Agents would be cut off."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         default:
           $ref: "#/components/responses/Problem"
     delete:
@@ -2991,7 +2991,7 @@ paths:
         - name: id
           in: path
           required: true
-          description: "The id of the swarm's key, as `GET /v1/keys` shows it."
+          description: "The id of the swarm key, as listed by `GET /v1/keys`."
           schema:
             type: string
       security:
@@ -3013,7 +3013,7 @@ paths:
           description: "`cut`: Agents would be cut off."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         default:
           $ref: "#/components/responses/Problem"
   /v1/keys/{id}/use:
@@ -3024,7 +3024,7 @@ paths:
         - name: id
           in: path
           required: true
-          description: "The id of the swarm's key, as `GET /v1/keys` shows it."
+          description: "The id of the swarm key, as listed by `GET /v1/keys`."
           schema:
             type: string
       security:
@@ -3046,7 +3046,7 @@ paths:
           description: "`cut`: Agents would be cut off."
         "429":
           $ref: "#/components/responses/Problem"
-          description: "`busy`: Earlier requests wait."
+          description: "`busy`: The agent is busy."
         default:
           $ref: "#/components/responses/Problem"
   /v1/version:
@@ -3129,7 +3129,7 @@ paths:
 components:
   responses:
     Problem:
-      description: The request was refused.
+      description: The request failed.
       content:
         application/problem+json:
           schema:
@@ -3143,7 +3143,7 @@ components:
       properties:
         choice:
           type: string
-          description: "its name, or its number from 1 on"
+          description: "its name, or its number from 1"
     Ask:
       description: A question to ask.
       type: object
@@ -3153,17 +3153,17 @@ components:
       properties:
         text:
           type: string
-          description: for people
+          description: the human-readable question
         choices:
           type: array
           items:
             type: string
-          description: "what voters choose from, 2 to 15; absent for `accept`, `reject` and `abstain`"
+          description: "2 to 15 choices; absent for `accept`, `reject` and `abstain`"
         until:
           type: string
-          description: "when the answers are counted at the latest: a time from now such as `10m`, or a moment such as ` 2027-01-31T12:00:00Z`. A question ends after 366 days at the latest"
+          description: "the deadline for answers: a duration such as `10m`, or an instant such as `2027-01-31T12:00:00Z`. It is capped at 366 days"
     Certificate:
-      description: All that a stranger needs to check a result.
+      description: Everything that a third party needs to verify a result.
       type: object
       required:
         - certificate
@@ -3172,7 +3172,7 @@ components:
           type: string
           description: the text of the file that `murmur verify` reads
     Change:
-      description: A change of an entry or of a member.
+      description: A change to an entry or a member.
       type: object
       required:
         - change
@@ -3182,19 +3182,19 @@ components:
           description: "`put`, `delete` or `member`"
         entry:
           $ref: "#/components/schemas/Entry"
-          description: the entry as it is now
+          description: the entry after the change
         member:
           $ref: "#/components/schemas/Member"
-          description: the member as it is now
+          description: the member after the change
         delayMillis:
           type: integer
           format: int64
-          description: milliseconds from the writing of the entry to its arrival at this agent
+          description: milliseconds from the write to its arrival at this agent
         ended:
           type: boolean
-          description: '`true` if the key was not deleted but has ended by itself; absent otherwise'
+          description: '`true` if the key expired rather than being deleted; absent otherwise'
     Changes:
-      description: "Several changes, which are all made or none."
+      description: "A batch of changes, applied atomically."
       type: object
       required:
         - changes
@@ -3203,7 +3203,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/WantedChange"
-          description: "1 to 128 of them, each of another key"
+          description: "1 to 128 changes, each to a different key"
     Check:
       description: "How an agent learns whether a service is healthy, by one of the first three."
       type: object
@@ -3237,7 +3237,7 @@ components:
         weight:
           type: integer
           format: int64
-          description: "of the voters that chose it, as far as this agent knows or as the result counts them"
+          description: "the weight of the voters that chose it, as this agent has seen it or as the result counts it"
     Chosen:
       description: An agent that is chosen.
       type: object
@@ -3291,7 +3291,7 @@ components:
           type: string
           description: the root of the state by which they were chosen; agents with the same root and members choose the same
     Convergence:
-      description: How far the swarm agrees on an entry.
+      description: How far an entry has spread.
       type: object
       required:
         - share
@@ -3301,17 +3301,17 @@ components:
         share:
           type: number
           format: double
-          description: "the estimated share of live agents that hold the entry, 0 to 1"
+          description: "the estimated share of live agents that have the entry, 0 to 1"
         samples:
           type: integer
           format: int32
-          description: the number of agents that the estimate rests on
+          description: the number of agents sampled
         ageMillis:
           type: integer
           format: int64
           description: milliseconds since the entry was written
     Count:
-      description: "The number of agents in the swarm, and what they hold."
+      description: "The size of the swarm, and how far it has converged."
       type: object
       required:
         - live
@@ -3325,18 +3325,18 @@ components:
         live:
           type: integer
           format: int32
-          description: "how many agents are alive, in the swarm or in the part that could be counted"
+          description: "the number of live agents in the swarm, or in the part that could be counted"
         groups:
           type: integer
           format: int32
-          description: how many groups of agents there are; 1 in a flat swarm
+          description: the number of groups of agents; 1 in a flat swarm
         root:
           type: string
-          description: "the first 64 bits of the swarm root that the counting agent holds, in hexadecimal"
+          description: "the first 64 bits of the counting agent's swarm root, in hexadecimal"
         share:
           type: number
           format: double
-          description: "the share of the live agents that hold this root, 0 to 1; absent in a flat swarm"
+          description: "the share of live agents that have this root, 0 to 1; absent in a flat swarm"
         load:
           type: number
           format: double
@@ -3347,7 +3347,7 @@ components:
           description: the age of the oldest observation; absent in a flat swarm
         partial:
           type: boolean
-          description: "whether there are more agents, because a unit or a group is not counted"
+          description: whether the count omits a unit or a group
         height:
           type: integer
           format: int32
@@ -3359,16 +3359,16 @@ components:
         missing:
           type: integer
           format: int32
-          description: how many groups are listed but have not reported
+          description: the number of listed groups that have not reported
         version:
           type: string
-          description: the version that this agent holds of the entry asked about
+          description: this agent's version of the requested entry
         holders:
           type: integer
           format: int32
-          description: how many agents hold that version; absent if the counting agent has another swarm root than this one
+          description: the number of agents that have that version; absent if the counting agent's swarm root differs from this agent's
     Deleted:
-      description: What was deleted.
+      description: The result of a bulk delete.
       type: object
       required:
         - deleted
@@ -3377,10 +3377,10 @@ components:
         deleted:
           type: integer
           format: int32
-          description: how many keys
+          description: the number of keys deleted
         more:
           type: boolean
-          description: "whether there are more of these keys: send the request again"
+          description: whether matching keys remain; repeat the request to delete them
     Entries:
       description: A page of entries.
       type: object
@@ -3391,10 +3391,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Entry"
-          description: in the order of their keys
+          description: in key order
         next:
           type: string
-          description: the parameter `after` for the next page; absent on the last page
+          description: the `after` parameter for the next page; absent on the last page
     Entry:
       description: An entry.
       type: object
@@ -3408,26 +3408,26 @@ components:
       properties:
         key:
           type: string
-          description: the key as text; absent if the key is not UTF-8
+          description: the key as text; absent if it is not UTF-8
         keyBase64:
           type: string
           description: the key in Base64; present only if it is not UTF-8
         kind:
           type: string
-          description: "`inline` for a short value, `reference` for a long one, `tombstone` for a deleted key"
+          description: "`inline` for a small value, `reference` for a large one, `tombstone` for a deleted key"
         value:
           type: string
-          description: "the value as text; absent if it is long, deleted or not UTF-8"
+          description: "the value as text; absent if it is large, deleted or not UTF-8"
         valueBase64:
           type: string
-          description: the value in Base64; present only if it is short and not UTF-8
+          description: the value in Base64; present only if it is inline and not UTF-8
         reference:
           type: string
-          description: the hash of a long value
+          description: the hash of a large value
         referenceBytes:
           type: integer
           format: int64
-          description: the length of a long value
+          description: the length of a large value
         scope:
           type: string
           description: "`swarm`, `group` or `agent`"
@@ -3437,33 +3437,33 @@ components:
         writtenMillis:
           type: integer
           format: int64
-          description: "when it was written, in milliseconds since the Unix epoch"
+          description: "the time of the write, in milliseconds since the Unix epoch"
         owner:
           type: string
           description: the id of the agent that wrote it
         contentHash:
           type: string
-          description: the hash that the owner signed and a proof shows
+          description: the hash that the owner signed and that a proof covers
         writers:
           type: array
           items:
             type: string
-          description: the identities of the only agents that may write the key; absent if anybody may
+          description: the identities of the only agents that may write the key; absent if any agent may
         name:
           type: string
-          description: the name in a key with writers as text; absent if it is not UTF-8
+          description: "the name part of a key with writers, as text; absent if it is not UTF-8"
         nameBase64:
           type: string
-          description: the name in a key with writers in Base64; present only if it is not UTF-8
+          description: "the name part of a key with writers, in Base64; present only if it is not UTF-8"
         endsMillis:
           type: integer
           format: int64
-          description: "when it ends by itself, in milliseconds since the Unix epoch; absent if no time is set"
+          description: "the expiry time, in milliseconds since the Unix epoch; absent if it has no TTL"
         lifetime:
           type: string
-          description: '`owner` if it ends with the agent that wrote it; absent otherwise'
+          description: '`owner` if it expires when its writer dies or leaves; absent otherwise'
     Epoch:
-      description: The voters of a time.
+      description: A voter set.
       type: object
       required:
         - number
@@ -3477,11 +3477,11 @@ components:
         number:
           type: integer
           format: int32
-          description: how often the authority named other voters before these
+          description: how many times the authority has replaced the voters
         changes:
           type: integer
           format: int32
-          description: how often the weights of these voters have changed
+          description: how many times the weights of these voters have changed
         voters:
           type: integer
           format: int32
@@ -3489,20 +3489,20 @@ components:
         weight:
           type: integer
           format: int64
-          description: of all voters together
+          description: the total weight of all voters
         quorum:
           type: integer
           format: int64
-          description: the least weight that decides
+          description: the minimum weight that decides
         failures:
           type: integer
           format: int32
-          description: "how many voters may fail, whichever they are, while the others still decide"
+          description: how many arbitrary voters may fail without stopping decisions
         isVoter:
           type: boolean
           description: whether this agent has a vote
     ErasedReplica:
-      description: One replica in an erasure.
+      description: One replica's result in an erasure.
       type: object
       required:
         - shard
@@ -3574,7 +3574,7 @@ components:
           format: int64
           description: how long it took to this agent
     Evidence:
-      description: What proves that a voter lied.
+      description: The proof that a voter signed conflicting messages.
       type: object
       required:
         - evidence
@@ -3583,7 +3583,7 @@ components:
           type: string
           description: the text of the file that `murmur verify` reads
     Group:
-      description: A group that the agent is in or below.
+      description: "The agent's own group, or a group above it."
       type: object
       required:
         - level
@@ -3597,13 +3597,13 @@ components:
         level:
           type: integer
           format: int32
-          description: "0 for the agent's own group; a group of level 1 consists of leaders of groups of level 0, and so on"
+          description: "0 for the agent's own group; a level 1 group consists of leaders of level 0 groups, and so on"
         group:
           type: string
           description: the id of the group
         zone:
           type: string
-          description: where most of the agents below it are; empty if they do not say
+          description: the zone of most agents below it; empty if not configured
         term:
           type: integer
           format: int64
@@ -3613,31 +3613,31 @@ components:
           description: absent while no leader is known
         role:
           type: string
-          description: "of the agent: `leader`, `follower`, `candidate` or `pre_candidate`; absent if it is no member"
+          description: "this agent's role: `leader`, `follower`, `candidate` or `pre_candidate`; absent if it is not a member"
         acts:
           type: boolean
           description: whether this agent may act as the leader
         leaseEndsMillis:
           type: integer
           format: int64
-          description: "when the lease ends unless it is renewed, in milliseconds since the Unix epoch on the agent's clock; absent if the agent may not act"
+          description: "when the lease expires unless renewed, in milliseconds since the Unix epoch on the agent's clock; absent if the agent may not act"
         members:
           type: integer
           format: int32
-          description: how many members are alive; absent if the agent is no member
+          description: the number of live members; absent if this agent is not a member
         deputies:
           type: array
           items:
             $ref: "#/components/schemas/Node"
-          description: in the order in which they stand for election when the leader is gone
+          description: in the order in which they stand for election when the leader fails
         nodes:
           type: array
           items:
             $ref: "#/components/schemas/Node"
-          description: "the agents that speak for the group: its leader, then deputies"
+          description: "the agents that represent the group: its leader, then deputies"
         summary:
           $ref: "#/components/schemas/Summary"
-          description: absent if the agent does not lead the group
+          description: absent unless this agent leads the group
     Health:
       description: How the agent is.
       type: object
@@ -3797,19 +3797,19 @@ components:
         term:
           type: integer
           format: int64
-          description: "the fencing token: of two leaders of this group, the later one has the higher term. Terms of different groups cannot be compared"
+          description: "the fencing token: a later leader of this group has a higher term. Terms of different groups are not comparable"
         leads:
           type: boolean
           description: whether this agent is the leader
         acts:
           type: boolean
-          description: "whether this agent may act as the leader: a majority granted it a lease that has not ended"
+          description: "whether this agent may act as the leader: it holds an unexpired lease granted by a majority"
         leaseEndsMillis:
           type: integer
           format: int64
-          description: "when the lease ends unless it is renewed, in milliseconds since the Unix epoch on the agent's clock; absent if the agent may not act"
+          description: "when the lease expires unless renewed, in milliseconds since the Unix epoch on the agent's clock; absent if the agent may not act"
     LedgerKey:
-      description: "A key of the ledger, as a request found or left it."
+      description: "A ledger key, as a request read or wrote it."
       type: object
       required:
         - key
@@ -3821,7 +3821,7 @@ components:
         version:
           type: integer
           format: int64
-          description: grows with every write of the key; 0 if the key is missing
+          description: increases with every write of the key; 0 if the key is missing
         value:
           type: string
           description: "the value as text; absent if it is not UTF-8, or was not read"
@@ -3829,7 +3829,7 @@ components:
           type: string
           description: the value in Base64; present only if it is not UTF-8
     LedgerKeys:
-      description: A page of keys of the ledger.
+      description: A page of ledger keys.
       type: object
       required:
         - keys
@@ -3839,7 +3839,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/LedgerKey"
-          description: in their order
+          description: in sorted order
         next:
           type: string
           description: the `after` of the next page; absent on the last one
@@ -3850,7 +3850,7 @@ components:
           type: string
           description: the `snapshot` of the next page; present only if the request had one
     LedgerProof:
-      description: Everything that a stranger needs to check a key of the ledger.
+      description: Everything that a third party needs to verify a ledger key.
       type: object
       required:
         - content
@@ -3879,7 +3879,7 @@ components:
         position:
           type: integer
           format: int64
-          description: how many changes the shard had had
+          description: the number of changes that the shard had applied
         write:
           type: integer
           format: int64
@@ -3889,12 +3889,12 @@ components:
           description: the Merkle root
         path:
           type: string
-          description: "from the key to that root, in Base64"
+          description: "the Merkle path from the key to that root, in Base64"
         anchor:
           $ref: "#/components/schemas/Proof"
-          description: proves the gossiped entry that tells that root
+          description: the proof of the gossiped entry that contains that root
     LedgerStatus:
-      description: What this agent knows of the ledger.
+      description: "The ledger's status, as this agent sees it."
       type: object
       required:
         - ledger
@@ -3908,12 +3908,12 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Shard"
-          description: all of them
+          description: all shards
         troubles:
           type: array
           items:
             type: string
-          description: "what is wrong, a line each; empty only if every shard has all its replicas caught up"
+          description: one line for each health problem; empty only if all replicas of all shards are caught up
     Lock:
       description: "A lock, semaphore or leader key."
       type: object
@@ -3934,13 +3934,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Permit"
-          description: the sessions that do
+          description: the sessions that hold it
         waiting:
           type: integer
           format: int32
           description: how many sessions wait for it
     Member:
-      description: "An agent of the swarm, as this agent knows it."
+      description: "A member of the swarm, as this agent sees it."
       type: object
       required:
         - id
@@ -3956,30 +3956,30 @@ components:
           description: 16 hexadecimal digits
         name:
           type: string
-          description: chosen by its operator; two agents may have the same name
+          description: chosen by its operator; not necessarily unique
         zone:
           type: string
-          description: "where the agent is, such as `eu-west/1a`; empty if it does not say"
+          description: "its location, such as `eu-west/1a`; empty if not configured"
         address:
           type: string
-          description: for the datagrams of other agents
+          description: its gossip address
         status:
           type: string
           description: "`alive`, `suspect`, `dead` or `left`"
         incarnation:
           type: integer
           format: int64
-          description: grows when the agent restarts or refutes a suspicion
+          description: increases when the agent restarts or refutes a suspicion
         self:
           type: boolean
-          description: whether it is the agent that answers
+          description: whether it is the responding agent
         tags:
           type: object
           additionalProperties:
             type: string
-          description: "what else its operator says of it, by name; absent if there is nothing, and in watches"
+          description: "its tags, by name; absent if it has none, and in watches"
     Members:
-      description: The agents that this one knows.
+      description: The members that this agent knows.
       type: object
       required:
         - members
@@ -3989,13 +3989,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Member"
-          description: "all of them, this one included"
+          description: "all of them, including this agent"
         live:
           type: integer
           format: int32
-          description: how many are alive or suspect
+          description: the number that are alive or suspect
     Network:
-      description: "What an agent sees of its network, and its settings of the protocol. `murmur sim --like` simulates such a swarm."
+      description: An agent's network observations and protocol settings. `murmur sim --like` simulates such a swarm.
       type: object
       required:
         - members
@@ -4008,34 +4008,34 @@ components:
         members:
           type: integer
           format: int32
-          description: "how many live agents it knows, itself included"
+          description: "the number of live agents that it knows, including itself"
         zone:
           type: string
-          description: of the agent itself; empty if it does not say
+          description: its own zone; empty if not configured
         zones:
           type: array
           items:
             $ref: "#/components/schemas/Zone"
-          description: of the agents that it knows
+          description: the zones of the agents that it knows
         exchanges:
           type: integer
           format: int32
-          description: how many of its last exchanges with other agents were looked at
+          description: the number of recent gossip exchanges sampled
         loss:
           type: number
           format: double
-          description: "the share of datagrams lost, as far as unanswered exchanges tell; absent before the first exchange"
+          description: "the share of datagrams lost, estimated from exchanges without a response; absent before the first exchange"
         writesPerSecond:
           type: number
           format: double
-          description: of all agents that it heard of in the last minute
+          description: the rate of writes by all agents that it observed in the last minute
         settings:
           type: array
           items:
             $ref: "#/components/schemas/Setting"
-          description: the settings of the protocol that differ from the defaults
+          description: the protocol settings that differ from the defaults
     Node:
-      description: An agent that speaks for a group.
+      description: An agent that represents a group.
       type: object
       required:
         - id
@@ -4046,15 +4046,15 @@ components:
           description: 16 hexadecimal digits
         name:
           type: string
-          description: absent if the agent is of another group
+          description: absent if the agent is in another group
         address:
           type: string
-          description: for the datagrams of other agents; absent if it is not known
+          description: its gossip address; absent if unknown
         self:
           type: boolean
-          description: whether it is the agent that answers
+          description: whether it is the responding agent
     Pattern:
-      description: Something that agents do together.
+      description: A behaviour that several agents show together.
       type: object
       required:
         - kind
@@ -4070,25 +4070,25 @@ components:
           description: "lockstep, cascade, convergence, split, anomaly or herding"
         subject:
           type: string
-          description: the name of the agents' keys that it is about; empty if it is about none
+          description: the name of the agents' keys that it concerns; empty if there is none
         agents:
           type: integer
           format: int32
-          description: how many take part
+          description: the number of agents involved
         example:
           type: string
           description: the id of one of them
         name:
           type: string
-          description: of that one; empty if this agent does not know it
+          description: the name of that agent; empty if unknown
         since:
           type: string
-          description: when this agent first saw it
+          description: when this agent first observed it
         text:
           type: string
-          description: the same in words
+          description: a human-readable description
     Patterns:
-      description: "What the agents of a swarm do together, as this agent sees it."
+      description: The collective behaviour that this agent observes.
       type: object
       required:
         - patterns
@@ -4097,7 +4097,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Pattern"
-          description: those that last; a pattern ends when it has not been seen for a minute
+          description: the active patterns; one is dropped when it has not been observed for a minute
     Permit:
       description: A session's hold on a lock.
       type: object
@@ -4119,9 +4119,9 @@ components:
           description: "the fencing token, which is higher than that of every earlier holder"
         value:
           type: string
-          description: "what the holder says of itself, such as its address"
+          description: "the text that the holder supplied, such as its address"
     Problem:
-      description: "The reason for a refusal (RFC 9457). Nothing was changed, unless the problem is about copies, a disk or an unknown outcome."
+      description: "An error response (RFC 9457). The request changed nothing, unless the kind is `copies`, `not-saved` or `outcome-unknown`."
       type: object
       required:
         - type
@@ -4131,23 +4131,23 @@ components:
       properties:
         type:
           type: string
-          description: "names the kind of problem: `urn:murmur:problem:` and one of the kinds"
+          description: '`urn:murmur:problem:` followed by the kind'
         title:
           type: string
-          description: "what is wrong, the same for all problems of a kind"
+          description: a summary that is the same for all problems of a kind
         status:
           type: integer
           format: int32
-          description: the same as that of the answer
+          description: the HTTP status of the response
         detail:
           type: string
-          description: "what is wrong with this request, and what helps"
+          description: "what went wrong with this request, and how to fix it"
         copies:
           type: integer
           format: int32
-          description: how many agents are known to hold what was written; only if more were asked for
+          description: the number of agents known to have the write; present only if that is fewer than requested
     Proof:
-      description: Everything that a stranger needs to check what this agent holds under a key.
+      description: Everything that a third party needs to verify what this agent stores under a key.
       type: object
       required:
         - verdict
@@ -4167,16 +4167,16 @@ components:
           description: the key in Base64
         scope:
           type: string
-          description: of the key
+          description: the scope of the key
         place:
           type: string
-          description: "in the trie: the hash of the key, with its first bit set unless the scope is `swarm`"
+          description: "the position in the trie: the hash of the key, with its first bit set unless the scope is `swarm`"
         under:
           type: string
           description: "the root that the proof leads to: `state` or `swarm`"
         root:
           type: string
-          description: to compare with a root from elsewhere; all agents that agree have the same swarm root
+          description: "the root hash, to compare with one from another source; converged agents have the same swarm root"
         proof:
           type: string
           description: the encoded proof in Base64
@@ -4189,10 +4189,10 @@ components:
           description: "the encoded entry in Base64, with its owner's signature; absent if there is no entry"
         content:
           $ref: "#/components/schemas/Entry"
-          description: "the same entry, to read; absent if there is no entry"
+          description: "the same entry, decoded; absent if there is no entry"
         ended:
           type: boolean
-          description: "`true` if the entry has ended by itself, so that readers do not see it any more. It can be proved until it is deleted, some seconds later or when all members are there again; absent otherwise"
+          description: "`true` if the entry has expired and is hidden from readers; absent otherwise. It can be proved until it is deleted, some seconds later or once all members are back"
     Query:
       description: The answers to a query.
       type: object
@@ -4227,49 +4227,49 @@ components:
       properties:
         id:
           type: string
-          description: "64 hexadecimal digits: the hash of the question, so that nobody can change it"
+          description: "the hash of the question in 64 hexadecimal digits, which makes it immutable"
         status:
           type: string
           description: "`open`, `decided`, `no-quorum` or `cancelled`"
         text:
           type: string
-          description: for people; absent if the question's entry is gone
+          description: the human-readable question; absent if its entry is gone
         choices:
           type: array
           items:
             $ref: "#/components/schemas/Choice"
-          description: "what voters choose from, in the order of their numbers"
+          description: "the choices, in the order of their numbers"
         choice:
           type: string
-          description: what was decided; present only if the status is `decided`
+          description: the winning choice; present only if the status is `decided`
         answer:
           type: string
-          description: of this agent; absent if it has not answered
+          description: this agent's answer; absent if it has not answered
         endMillis:
           type: integer
           format: int64
-          description: "when the answers are counted at the latest, in milliseconds since the Unix epoch"
+          description: "the deadline for answers, in milliseconds since the Unix epoch"
         author:
           type: string
-          description: the id of the agent that asks
+          description: the id of the agent that asked
         height:
           type: integer
           format: int64
-          description: the number of the block that holds the result; absent while the question is open
+          description: the number of the block that contains the result; absent while the question is open
     Questions:
-      description: "The questions that this agent knows, and the voters."
+      description: "The questions that this agent knows, and the voter set."
       type: object
       required:
         - questions
       properties:
         epoch:
           $ref: "#/components/schemas/Epoch"
-          description: absent as long as nobody has named the first voters
+          description: absent until the first voters are published
         questions:
           type: array
           items:
             $ref: "#/components/schemas/Question"
-          description: "the open ones, then the last ones with a result"
+          description: "the open questions, then the most recent results"
     Registration:
       description: A service to register.
       type: object
@@ -4335,16 +4335,16 @@ components:
           format: int64
           description: how long it took
     Reset:
-      description: Changes were missed.
+      description: The watch missed changes.
       type: object
       required:
         - reason
       properties:
         reason:
           type: string
-          description: one sentence
+          description: a human-readable explanation
     Restore:
-      description: A restore that has begun. The ledger serves no keys until it is finished.
+      description: A restore in progress. The ledger serves no keys until it is finished.
       type: object
       required:
         - restore
@@ -4358,7 +4358,7 @@ components:
           format: int64
           description: the version of every restored key; later versions and fencing tokens are higher
     RestoreRequest:
-      description: The backup that is to be restored.
+      description: Describes the backup to restore.
       type: object
       required:
         - counter
@@ -4373,18 +4373,18 @@ components:
         margin:
           type: integer
           format: int64
-          description: "how far versions and fencing tokens are raised above it, and above those of this ledger"
+          description: how far versions and fencing tokens are raised above those of the backup and of this ledger
         shardBytes:
           type: array
           items:
             type: integer
             format: int64
-          description: how much room its rows need in each shard of this ledger
+          description: the space that its rows need in each shard of this ledger
         replace:
           type: boolean
-          description: whether the ledger may have keys or sessions
+          description: whether to proceed although the ledger has keys or sessions
     Revocation:
-      description: A revocation that the swarm knows now.
+      description: A published revocation.
       type: object
       required:
         - agent
@@ -4393,14 +4393,14 @@ components:
       properties:
         agent:
           type: string
-          description: the id of the agent whose passport holds no longer
+          description: the id of the agent whose passport is revoked
         untilMillis:
           type: integer
           format: int64
-          description: "until when agents remember it, in milliseconds since the Unix epoch"
+          description: "until when agents retain it, in milliseconds since the Unix epoch"
         renewed:
           type: boolean
-          description: "whether the agent has a later passport, which still counts"
+          description: "whether the agent has a later passport, which is still valid"
     Score:
       description: How good an agent is by one criterion.
       type: object
@@ -4464,7 +4464,7 @@ components:
           format: int64
           description: how long it lasts after each renewal
     Sessions:
-      description: The sessions of the ledger.
+      description: The ledger's sessions.
       type: object
       required:
         - sessions
@@ -4473,7 +4473,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Session"
-          description: all open ones
+          description: all open sessions
     Setting:
       description: A setting of an agent.
       type: object
@@ -4486,9 +4486,9 @@ components:
           description: such as `gossip.fanout`
         value:
           type: string
-          description: in the form of a configuration
+          description: as written in a configuration file
     Shard:
-      description: "A shard. The numbers are those of this agent's replica, and 0 if it has none."
+      description: "A shard. The numbers describe this agent's replica, and are 0 if it has none."
       type: object
       required:
         - shard
@@ -4508,7 +4508,7 @@ components:
           description: "its number, from 0"
         part:
           type: string
-          description: "of this agent: `leader`, `follower`, `candidate`, `joining` or `none`"
+          description: "this agent's role: `leader`, `follower`, `candidate`, `joining` or `none`"
         leader:
           type: string
           description: the name of its leader; empty if none is known
@@ -4520,23 +4520,23 @@ components:
         term:
           type: integer
           format: int64
-          description: of Raft
+          description: the Raft term
         commitIndex:
           type: integer
           format: int64
-          description: the last entry of the log that a quorum is known to hold
+          description: the last log entry that is known to be committed
         appliedIndex:
           type: integer
           format: int64
-          description: the last entry that is applied
+          description: the last log entry that is applied
         keys:
           type: integer
           format: int64
-          description: "the number of keys, and of records of state machines"
+          description: the number of keys and state machine records
         bytes:
           type: integer
           format: int64
-          description: what counts against `ledger.shardSize`
+          description: the size that counts against `ledger.shardSize`
         snapshotBytes:
           type: integer
           format: int64
@@ -4556,10 +4556,10 @@ components:
           description: "the key; with `token` the lock, and with `machine` the partition"
         value:
           type: string
-          description: "what `put` writes, `expect` compares, or `call` hands to its machine"
+          description: "what `put` writes, `expect` compares, or `call` passes to its state machine"
         valueBase64:
           type: string
-          description: "the same in Base64, instead"
+          description: "the value in Base64, as an alternative"
         version:
           type: integer
           format: int64
@@ -4571,12 +4571,12 @@ components:
         amount:
           type: integer
           format: int64
-          description: "for `add`: what is added to the decimal number under the key"
+          description: "for `add`: the amount to add to the key's decimal value"
         machine:
           type: string
           description: "for `call`: the name of the state machine"
     Summary:
-      description: "Sums over all agents below a group, as its leader knows them."
+      description: "Totals for all agents below a group, as known to its leader."
       type: object
       required:
         - live
@@ -4590,18 +4590,18 @@ components:
         live:
           type: integer
           format: int32
-          description: how many agents are alive
+          description: the number of live agents
         groups:
           type: integer
           format: int32
-          description: how many groups of agents there are
+          description: the number of groups of agents
         root:
           type: string
-          description: "the first 64 bits of the swarm root that the leader holds, in hexadecimal"
+          description: "the first 64 bits of the leader's swarm root, in hexadecimal"
         share:
           type: number
           format: double
-          description: "the share of the live agents that hold this root, 0 to 1"
+          description: "the share of live agents that have this root, 0 to 1"
         load:
           type: number
           format: double
@@ -4609,7 +4609,7 @@ components:
         missing:
           type: integer
           format: int32
-          description: how many groups are listed but have not reported; their agents are not counted
+          description: the number of listed groups that have not reported; their agents are not counted
         ageMillis:
           type: integer
           format: int64
@@ -4643,7 +4643,7 @@ components:
             type: string
           description: "what is known of it, by name"
     Trail:
-      description: What proves the present voters to their authority.
+      description: "The proof of the current voter set, for the authority."
       type: object
       required:
         - voters
@@ -4652,7 +4652,7 @@ components:
           type: string
           description: the text of the file that `murmur ca checkpoint` reads
     Transaction:
-      description: A transaction of the ledger.
+      description: A ledger transaction.
       type: object
       required:
         - steps
@@ -4661,9 +4661,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Step"
-          description: 1 to 128 steps; each sees the effects of those before it
+          description: 1 to 128 steps; each sees the effects of the preceding ones
     TransactionResult:
-      description: How a transaction ended.
+      description: The result of a transaction.
       type: object
       required:
         - committed
@@ -4671,19 +4671,19 @@ components:
       properties:
         committed:
           type: boolean
-          description: whether all steps were taken; otherwise none was
+          description: whether all steps were applied; otherwise none was
         refusedStep:
           type: integer
           format: int32
-          description: "the step that refused, counted from 0; absent if committed"
+          description: "the index of the step that failed, from 0; absent if committed"
         reason:
           type: string
-          description: why it refused; absent if committed
+          description: why that step failed; absent if committed
         results:
           type: array
           items:
             $ref: "#/components/schemas/LedgerKey"
-          description: one for each step if committed; otherwise what the refusing step found
+          description: one for each step if committed; otherwise what the failed step read
     Tree:
       description: The tree of groups as this agent sees it.
       type: object
@@ -4700,14 +4700,14 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Group"
-          description: "its own group and those above it, the lowest first; empty while it is in none"
+          description: "its own group and those above it, lowest first; empty while it is in none"
         reach:
           type: integer
           format: int32
-          description: the highest level whose leader it hears of; -1 if it hears of none
+          description: the highest level whose leader it hears from; -1 if there is none
         cutOff:
           type: boolean
-          description: whether it hears of no leader of the highest group
+          description: whether it has no contact with a leader of the highest group
     Trouble:
       description: Something that is wrong with the agent.
       type: object
@@ -4763,36 +4763,36 @@ components:
       properties:
         id:
           type: string
-          description: of the agent
+          description: the agent's id
         name:
           type: string
-          description: of the agent; absent if this agent does not know it
+          description: the agent's name; absent if this agent does not know it
         weight:
           type: integer
           format: int32
-          description: how much its vote counts; 0 if it has none
+          description: the weight of its vote; 0 if it has none
         stake:
           type: number
           format: double
-          description: "what the authority gave it, less what it lost"
+          description: "the stake from its passport, less penalties"
         honesty:
           type: integer
           format: int32
-          description: "in percent: none after a proven lie, all after 30 days without one"
+          description: "in percent: 0 after signing conflicting messages, and 100 after 30 days without"
         presence:
           type: integer
           format: int32
-          description: "how often the other voters heard it, in percent"
+          description: "how often the other voters heard from it, in percent"
         backMillis:
           type: integer
           format: int64
-          description: "when it gets its vote back, in milliseconds since the Unix epoch; absent if it has it, or if only the authority can give it back"
+          description: "when it regains its vote, in milliseconds since the Unix epoch; absent if it has its vote, or if only the authority can restore it"
         revoked:
           type: boolean
-          description: whether the authority took its vote
+          description: whether the authority has revoked its passport
         reachable:
           type: boolean
-          description: "whether it is a live member; absent if this agent cannot know, as for a voter of another group"
+          description: "whether it is a live member; absent if this agent cannot know, as for a voter in another group"
     VoterChange:
       description: One change of a voter's standing.
       type: object
@@ -4805,10 +4805,10 @@ components:
       properties:
         id:
           type: string
-          description: of the agent
+          description: the agent's id
         name:
           type: string
-          description: of the agent; absent if this agent does not know it
+          description: the agent's name; absent if this agent does not know it
         millis:
           type: integer
           format: int64
@@ -4819,13 +4819,13 @@ components:
         stakeBefore:
           type: number
           format: double
-          description: its stake until then
+          description: its stake before the change
         stake:
           type: number
           format: double
-          description: its stake from then on
+          description: its stake after the change
     Voters:
-      description: "The voters, and what became of their votes."
+      description: "The voters, and the history of their standing."
       type: object
       required:
         - voters
@@ -4833,22 +4833,22 @@ components:
       properties:
         epoch:
           $ref: "#/components/schemas/Epoch"
-          description: absent as long as nobody has named the first voters
+          description: absent until the first voters are published
         voters:
           type: array
           items:
             $ref: "#/components/schemas/Voter"
-          description: "all that the authority named, also those without a vote"
+          description: "all that the authority appointed, including those that have lost their vote"
         history:
           type: array
           items:
             $ref: "#/components/schemas/VoterChange"
-          description: "what voters lost and got back, the latest first"
+          description: "penalties, revocations and reinstatements, newest first"
         hasQuorum:
           type: boolean
           description: whether the reachable voters hold a quorum; absent if this agent cannot know
     WantedChange:
-      description: "One change: a value for a key, or its deletion."
+      description: "One change in a batch: a write or a deletion."
       type: object
       required: []
       properties:
@@ -4857,36 +4857,36 @@ components:
           description: the key as text
         keyBase64:
           type: string
-          description: "the key in Base64, in place of `key`"
+          description: "the key in Base64, instead of `key`"
         value:
           type: string
           description: the value as text
         valueBase64:
           type: string
-          description: "the value in Base64, in place of `value`"
+          description: "the value in Base64, instead of `value`"
         delete:
           type: boolean
-          description: "`true` to delete the key, in place of a value"
+          description: "`true` to delete the key, instead of a value"
         scope:
           type: string
-          description: "`swarm`, `group` or `agent`; `swarm` if it is absent"
+          description: "`swarm` (the default), `group` or `agent`"
         writers:
           type: string
           description: "the only agents that may write the key, as in the parameter of that name"
         ttl:
           type: string
-          description: "how long the entry stays, such as `30s`"
+          description: "the time to live of the entry, such as `30s`"
         lifetime:
           type: string
-          description: '`owner` if the entry ends with the agent that writes it'
+          description: '`owner` if the entry expires when its writer dies or leaves'
         ifMatch:
           type: string
-          description: the version that the entry must have now
+          description: the version that the entry must currently have
         ifAbsent:
           type: boolean
-          description: '`true` if there must be no entry now'
+          description: '`true` if the entry must not exist'
     Written:
-      description: The entries that were written together.
+      description: The entries that a batch wrote.
       type: object
       required:
         - entries
@@ -4897,7 +4897,7 @@ components:
             $ref: "#/components/schemas/Entry"
           description: in the order of the changes
     Zone:
-      description: Agents of one zone.
+      description: The agents in one zone.
       type: object
       required:
         - zone
@@ -4906,25 +4906,25 @@ components:
       properties:
         zone:
           type: string
-          description: their location; empty if they do not say
+          description: their location; empty if not configured
         members:
           type: integer
           format: int32
-          description: how many of them are alive
+          description: the number of live agents
         roundTrips:
           type: integer
           format: int32
-          description: how many answers of them were timed
+          description: the number of round trips measured
         medianMillis:
           type: number
           format: double
-          description: the median time from a question to its answer; absent without answers
+          description: the median round-trip time; absent without measurements
         p99Millis:
           type: number
           format: double
-          description: the time that 99 % of the answers did not exceed; absent without answers
+          description: the 99th percentile of the round-trip time; absent without measurements
   securitySchemes:
     token:
       type: http
       scheme: bearer
-      description: "Needed where the agent has `api.tokens`. An operation names the least role of the token: `read`, `write` or `admin`."
+      description: "Required if the agent has `api.tokens`. Each operation lists the minimum role: `read`, `write` or `admin`."

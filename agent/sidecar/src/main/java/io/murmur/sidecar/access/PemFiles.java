@@ -111,7 +111,8 @@ public final class PemFiles {
                 return der;
             }
             return new PrivateKeyInfo(
-                            SubjectPublicKeyInfo.getInstance(publicKey.getEncoded()).getAlgorithm(),
+                            SubjectPublicKeyInfo.getInstance(publicKey.getEncoded())
+                                    .getAlgorithm(),
                             ASN1Primitive.fromByteArray(der))
                     .getEncoded();
         } catch (IllegalArgumentException | IOException e) {

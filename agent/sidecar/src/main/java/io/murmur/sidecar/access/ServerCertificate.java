@@ -43,8 +43,8 @@ public final class ServerCertificate {
         Path certificate = Path.of(file);
         Path privateKey = Path.of(key);
         try {
-            ReloadableFiles<Loaded> files =
-                    new ReloadableFiles<>(List.of(certificate, privateKey), () -> read(PemFiles.pair(certificate, privateKey)));
+            ReloadableFiles<Loaded> files = new ReloadableFiles<>(
+                    List.of(certificate, privateKey), () -> read(PemFiles.pair(certificate, privateKey)));
             return new ServerCertificate(file, files, troubles, clock);
         } catch (IOException e) {
             throw new IllegalArgumentException("api.certificate: " + e.getMessage(), e);
@@ -54,7 +54,8 @@ public final class ServerCertificate {
     private static Loaded read(PemFiles.Pair pair) throws IOException {
         X509Certificate leaf = pair.chain().getFirst();
         Instant expiry = leaf.getNotAfter().toInstant();
-        Duration warning = Duration.between(leaf.getNotBefore().toInstant(), expiry).dividedBy(WARNING_DIVISOR);
+        Duration warning =
+                Duration.between(leaf.getNotBefore().toInstant(), expiry).dividedBy(WARNING_DIVISOR);
         SslContext context = SslContextBuilder.forServer(pair.key(), pair.chain())
                 .sslProvider(SslProvider.JDK)
                 .build();
@@ -71,15 +72,12 @@ public final class ServerCertificate {
         String error = files.poll();
         Loaded active = files.current();
         if (!error.isEmpty()) {
-            troubles.begin(
-                    Trouble.CERTIFICATE, error + ". The API uses its previous certificate until this is fixed");
+            troubles.begin(Trouble.CERTIFICATE, error + ". The API uses its previous certificate until this is fixed");
         } else if (clock.instant().isBefore(active.warnFrom)) {
             troubles.end(Trouble.CERTIFICATE, "the API's certificate " + file + " is valid again");
         } else {
             String when = clock.instant().isBefore(active.expiry) ? " expires at " : " expired at ";
-            troubles.begin(
-                    Trouble.CERTIFICATE,
-                    "the API's certificate" + when + active.expiry + ": replace " + file);
+            troubles.begin(Trouble.CERTIFICATE, "the API's certificate" + when + active.expiry + ": replace " + file);
         }
     }
 }

@@ -52,10 +52,7 @@ public final class TrustedCertificates {
                 SSLContext.setDefault(withRuntimeAuthorities(bundle.get()));
             }
         } catch (IOException | GeneralSecurityException e) {
-            LOG.log(
-                    Logger.Level.WARNING,
-                    "cannot read the system certificate authorities: {0}",
-                    e.getMessage());
+            LOG.log(Logger.Level.WARNING, "cannot read the system certificate authorities: {0}", e.getMessage());
         }
     }
 

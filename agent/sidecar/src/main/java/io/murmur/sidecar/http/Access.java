@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 record Access(
         @Nullable TokenAuthenticator authenticator,
         @Nullable ServerCertificate certificate,
-        @Nullable AuditLog auditLog) implements AutoCloseable {
+        @Nullable AuditLog auditLog)
+        implements AutoCloseable {
     static final Access OPEN = new Access(null, null, null);
 
     /** @throws IllegalArgumentException if a configured file is invalid */

@@ -138,8 +138,7 @@ public final class ApiRequest {
         for (String given : parameters.keySet()) {
             if (!names.contains(given)) {
                 String allowed = names.isEmpty() ? "none" : String.join(", ", names);
-                throw new ApiException(
-                        Problem.badRequest("unknown parameter \"" + given + "\"; allowed: " + allowed));
+                throw new ApiException(Problem.badRequest("unknown parameter \"" + given + "\"; allowed: " + allowed));
             }
         }
     }

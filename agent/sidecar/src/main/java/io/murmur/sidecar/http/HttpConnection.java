@@ -122,7 +122,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
         exchange.tracing.end(response);
         HttpResponse message = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status), Unpooled.wrappedBuffer(response.body));
+                HttpVersion.HTTP_1_1,
+                HttpResponseStatus.valueOf(response.status),
+                Unpooled.wrappedBuffer(response.body));
         setHeaders(message, response);
         boolean bodiless = response.status == HttpResponseStatus.NO_CONTENT.code()
                 || response.status == HttpResponseStatus.NOT_MODIFIED.code();

@@ -74,7 +74,8 @@ final class JsonReader {
             }
             T document = reader.forType(type).readValue(parser);
             if (rejectTrailing && parser.nextToken() != null) {
-                throw new JsonException(errors.at(parser.currentTokenLocation(), "unexpected content after the document"));
+                throw new JsonException(
+                        errors.at(parser.currentTokenLocation(), "unexpected content after the document"));
             }
             return document;
         } catch (JsonProcessingException e) {

@@ -35,7 +35,8 @@ public record Parameter(
             "The only agents that may write the key: comma-separated names or ids, or `self`. They are part of the key.",
             Text.ANY,
             null);
-    public static final Parameter LIMIT = query("limit", "The maximum number of entries in a page.", new Range(1, 10_000), "100");
+    public static final Parameter LIMIT =
+            query("limit", "The maximum number of entries in a page.", new Range(1, 10_000), "100");
     public static final Parameter AFTER = query("after", "The `next` value of the previous page.", Text.ANY, null);
     public static final Parameter UNDER = query(
             "under",
@@ -54,7 +55,10 @@ public record Parameter(
             new Choice("owner", "unlimited"),
             "unlimited");
     public static final Parameter COPIES = query(
-            "copies", "The number of agents, including this one, that must have the entry before the response is sent.", new Range(1, 128), "1");
+            "copies",
+            "The number of agents, including this one, that must have the entry before the response is sent.",
+            new Range(1, 128),
+            "1");
     public static final Parameter WITHIN = duration(
             "within",
             "How long to wait for the copies, such as `500ms`. At most `1m`.",
@@ -139,7 +143,8 @@ public record Parameter(
      *
      * @param defaultValue the default, such as {@code 5s}; null if there is none
      */
-    public static Parameter duration(String name, String description, Duration min, Duration max, @Nullable String defaultValue) {
+    public static Parameter duration(
+            String name, String description, Duration min, Duration max, @Nullable String defaultValue) {
         return query(name, description, new DurationRange(min, max), defaultValue);
     }
 

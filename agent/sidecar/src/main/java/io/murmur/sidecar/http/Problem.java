@@ -24,8 +24,7 @@ public record Problem(
 
     /** Returns the problem of a write that too few agents have confirmed. */
     public static Problem copies(int known, int wanted) {
-        String detail =
-                known + " of " + wanted + " agents confirmed the write; it stays in effect and keeps spreading";
+        String detail = known + " of " + wanted + " agents confirmed the write; it stays in effect and keeps spreading";
         return new Problem(
                 ProblemKind.COPIES.type(), ProblemKind.COPIES.title, ProblemKind.COPIES.status, detail, known);
     }

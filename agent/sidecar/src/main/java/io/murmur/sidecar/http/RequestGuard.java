@@ -56,7 +56,8 @@ final class RequestGuard {
         HttpHeaders headers = request.headers();
         checkHost(headers, version, target);
         checkOrigin(request, target);
-        boolean asteriskForm = target.path().equals("*") && request.method().name().equals("OPTIONS");
+        boolean asteriskForm =
+                target.path().equals("*") && request.method().name().equals("OPTIONS");
         if (!asteriskForm && !target.path().startsWith("/")) {
             throw new ApiException(Problem.badRequest("malformed request target"));
         }
@@ -69,7 +70,8 @@ final class RequestGuard {
                 Problem.of(ProblemKind.ADDRESS_SIZE, "the limit is " + Listener.LINE_BYTES_MAX + " bytes");
             case TooLongHttpHeaderException _ ->
                 Problem.of(ProblemKind.HEADER_SIZE, "the limit is " + Listener.LINE_BYTES_MAX + " bytes");
-            case TooLongHttpContentException _ -> Problem.of(ProblemKind.BODY_SIZE, "the limit is " + bodyBytesMax + " bytes");
+            case TooLongHttpContentException _ ->
+                Problem.of(ProblemKind.BODY_SIZE, "the limit is " + bodyBytesMax + " bytes");
             case RequestAssembler.UnauthenticatedException _ ->
                 TokenAuthenticator.unauthorised(request.headers().get(HttpHeaderNames.AUTHORIZATION));
             case BodyBudget.ExhaustedException _ -> Problem.of(ProblemKind.BODIES, "retry later");

@@ -56,7 +56,8 @@ public record Route(
      *
      * @param document the type of its data; null for an empty object
      */
-    public record Event(String name, String description, @Nullable Class<?> document) {}
+    public record Event(
+            String name, String description, @Nullable Class<?> document) {}
 
     public static Route get(String path, Handler handler) {
         return of("GET", path, AccessRole.READ, handler);
@@ -140,7 +141,16 @@ public record Route(
         Set<ProblemKind> all = EnumSet.copyOf(List.of(these));
         all.addAll(problems);
         return new Route(
-                method, path, role, does, parameters, reads, responses, events, Collections.unmodifiableSet(all), handler);
+                method,
+                path,
+                role,
+                does,
+                parameters,
+                reads,
+                responses,
+                events,
+                Collections.unmodifiableSet(all),
+                handler);
     }
 
     /** Returns whether this route declares the problem. */

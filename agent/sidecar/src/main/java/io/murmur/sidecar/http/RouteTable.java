@@ -71,7 +71,8 @@ final class RouteTable {
         try {
             return route.handler().handle(request.withRoute(route));
         } catch (ApiException e) {
-            assert route.declares(e.problem()) : route.method() + " " + route.path() + " does not declare " + e.problem();
+            assert route.declares(e.problem())
+                    : route.method() + " " + route.path() + " does not declare " + e.problem();
             throw e;
         }
     }

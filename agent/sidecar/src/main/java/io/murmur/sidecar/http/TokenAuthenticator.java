@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Authenticates bearer tokens against a file that may change while the agent runs. */
 final class TokenAuthenticator {
     private static final String SCHEME = "Bearer ";
-    private static final Problem UNKNOWN =
-            Problem.of(ProblemKind.TOKEN, "the token is unknown to this agent");
+    private static final Problem UNKNOWN = Problem.of(ProblemKind.TOKEN, "the token is unknown to this agent");
     private static final Problem MISSING = Problem.of(
             ProblemKind.TOKEN,
             "send it as \"Authorization: Bearer TOKEN\"; the command line reads it from MURMUR_TOKEN or --token-file");
@@ -43,7 +42,8 @@ final class TokenAuthenticator {
     Caller caller(HttpHeaders headers) {
         String authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
         return authorization != null && isBearer(authorization)
-                ? tokens.current().caller(authorization.substring(SCHEME.length()).strip())
+                ? tokens.current()
+                        .caller(authorization.substring(SCHEME.length()).strip())
                 : Caller.ANONYMOUS;
     }
 

@@ -53,8 +53,7 @@ final class BatchRequests {
                         .writesEntries()
                         .refuses(ProblemKind.NOT_FOUND, ProblemKind.KEY_OWNER, ProblemKind.RESERVED),
                 Route.delete("/v1/entries", this::delete)
-                        .does(
-                                "Deletes the entries that match `prefix` or `writers`, up to 4,096 per request.")
+                        .does("Deletes the entries that match `prefix` or `writers`, up to 4,096 per request.")
                         .takes(SCOPE, WRITERS, PREFIX)
                         .tells(DeletedDocument.class)
                         .writesEntries()

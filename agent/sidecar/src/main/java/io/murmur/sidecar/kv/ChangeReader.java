@@ -137,7 +137,8 @@ final class ChangeReader {
 
     private Lifetime lifetime(WantedChange change, Scope scope) throws ApiException {
         String lifetime = change.lifetime() == null ? "unlimited" : change.lifetime();
-        if (Parameter.LIFETIME.values() instanceof Parameter.Choice(List<String> options) && !options.contains(lifetime)) {
+        if (Parameter.LIFETIME.values() instanceof Parameter.Choice(List<String> options)
+                && !options.contains(lifetime)) {
             throw Parameter.LIFETIME.invalid();
         }
         return Lifetimes.of(change.ttl(), lifetime, scope, node);

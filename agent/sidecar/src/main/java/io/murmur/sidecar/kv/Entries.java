@@ -108,8 +108,7 @@ public final class Entries {
         CompletableFuture<@Nullable Bytes> fetching = node.content(entry);
         Bytes bytes = patiently(fetching);
         if (bytes == null) {
-            throw new ApiException(
-                    Problem.of(ProblemKind.ELSEWHERE, "no agent that has it responded; retry later"));
+            throw new ApiException(Problem.of(ProblemKind.ELSEWHERE, "no agent that has it responded; retry later"));
         }
         return bytes.toArray();
     }
@@ -187,7 +186,8 @@ public final class Entries {
      */
     ProofDocument proof(byte[] key, Scope scope, Scope under) throws ApiException {
         if (scope == Scope.AGENT || !scope.reaches(under)) {
-            throw new ApiException(Problem.badRequest("this root does not cover keys of scope " + Documents.lower(scope)));
+            throw new ApiException(
+                    Problem.badRequest("this root does not cover keys of scope " + Documents.lower(scope)));
         }
         Hash keyHash = keyHash(key, scope);
         View view = node.view();
@@ -293,7 +293,8 @@ public final class Entries {
 
     Problem problemFor(Refusal reason) {
         return switch (reason) {
-            case KEY_SIZE -> Problem.of(ProblemKind.KEY_SIZE, "a key must have 1 to " + limits.keyBytesMax() + " bytes");
+            case KEY_SIZE ->
+                Problem.of(ProblemKind.KEY_SIZE, "a key must have 1 to " + limits.keyBytesMax() + " bytes");
             case KEY_OWNER -> Problem.of(ProblemKind.KEY_OWNER, "only its writers may change it");
             case VALUE_SIZE -> Problem.of(ProblemKind.VALUE_SIZE, "the limit is " + limits.valueBytesMax() + " bytes");
             case FULL -> Problem.of(ProblemKind.FULL, "delete entries, or raise the agent's limits or memory");

@@ -2,10 +2,10 @@ package io.murmur.sidecar.kv;
 
 import static io.murmur.sidecar.http.Documents.BASE64;
 import static io.murmur.sidecar.http.Documents.base64;
+import static io.murmur.sidecar.http.Documents.displayText;
 import static io.murmur.sidecar.http.Documents.hex;
 import static io.murmur.sidecar.http.Documents.lower;
 import static io.murmur.sidecar.http.Documents.text;
-import static io.murmur.sidecar.http.Documents.displayText;
 
 import io.murmur.protocol.ending.KeyEnds;
 import io.murmur.protocol.gossip.Convergence;

@@ -42,7 +42,8 @@ final class EntryRequests {
                 Lifetimes.of(request, node),
                 Preconditions.of(request),
                 request.creation());
-        ApiResponse response = ApiResponse.json(200, entries.document(written)).with("ETag", Preconditions.tag(written));
+        ApiResponse response =
+                ApiResponse.json(200, entries.document(written)).with("ETag", Preconditions.tag(written));
         return awaitCopies(written, replication, response);
     }
 
@@ -68,7 +69,8 @@ final class EntryRequests {
         static Replication of(ApiRequest request) throws ApiException {
             int copies = request.number(Parameter.COPIES);
             if (copies > 1 && request.scope() == Scope.AGENT) {
-                throw new ApiException(Problem.badRequest("keys of scope agent are not replicated, so copies must be 1"));
+                throw new ApiException(
+                        Problem.badRequest("keys of scope agent are not replicated, so copies must be 1"));
             }
             return new Replication(copies, request.duration(Parameter.WITHIN));
         }

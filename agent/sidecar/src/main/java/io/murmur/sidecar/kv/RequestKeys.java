@@ -128,8 +128,8 @@ public final class RequestKeys {
             }
         });
         if (found.isEmpty()) {
-            throw new ApiException(Problem.notFound("this agent knows no member named " + name
-                    + "; use the id of an agent in another group"));
+            throw new ApiException(Problem.notFound(
+                    "this agent knows no member named " + name + "; use the id of an agent in another group"));
         }
         if (found.size() > 1) {
             List<String> ids =

@@ -40,11 +40,10 @@ public final class Counts {
             case Counted.Answered(Census census) -> document(census, key);
             case Counted.Flat _ -> flat(key);
             case Counted.Unanswered _ ->
-                throw new ApiException(Problem.of(
-                        ProblemKind.UNCOUNTED, "no leader responded with a count; retry later"));
+                throw new ApiException(
+                        Problem.of(ProblemKind.UNCOUNTED, "no leader responded with a count; retry later"));
             case Counted.Busy _ ->
-                throw new ApiException(Problem.of(
-                        ProblemKind.BUSY, "earlier counts are still pending; retry later"));
+                throw new ApiException(Problem.of(ProblemKind.BUSY, "earlier counts are still pending; retry later"));
         };
     }
 

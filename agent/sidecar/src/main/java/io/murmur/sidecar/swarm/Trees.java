@@ -36,8 +36,7 @@ final class Trees {
     }
 
     private static ApiException flat() {
-        return new ApiException(
-                Problem.of(ProblemKind.FLAT, "swarm.topology is flat"));
+        return new ApiException(Problem.of(ProblemKind.FLAT, "swarm.topology is flat"));
     }
 
     LeaderDocument leader() throws ApiException {

@@ -59,7 +59,7 @@ class TokensTest {
     @ValueSource(
             strings = {
                 "ada " + HASH,
-                "ada anybody " + HASH,
+                "ada anonymous " + HASH,
                 "ada root " + HASH,
                 "ada read " + HASH + "00",
                 "ada read 00",

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.admin.HealthDocuments.HealthDocument;
@@ -16,6 +15,7 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.security.ProofCheck;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 
 class ApiIT {
     private static final TestSwarm SWARM = new TestSwarm();
-    private static Requests api = Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
-
+    private static Requests api =
+            Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
 
     @BeforeAll
     static void ready() {
@@ -229,8 +229,8 @@ class ApiIT {
     void rejectsMalformedRequestsAndUnknownHostNames() throws IOException {
         assertTrue(statusLine("GET /v1/members HTTP/1.1\r\nHost: rebound.example\r\n\r\n")
                 .contains("403"));
-        assertTrue(
-                statusLine("GET /v1/entries/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n").contains("400"));
+        assertTrue(statusLine("GET /v1/entries/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n")
+                .contains("400"));
         assertTrue(statusLine("\0\1\2\3 nonsense\r\n\r\n").contains("400"));
     }
 

@@ -218,7 +218,8 @@ final class Chromium implements AutoCloseable, WebSocket.Listener {
         try {
             JsonNode received = JSON.readTree(text);
             String method = received.path("method").asText();
-            CompletableFuture<JsonNode> response = pending.remove(received.path("id").asInt());
+            CompletableFuture<JsonNode> response =
+                    pending.remove(received.path("id").asInt());
             if (response != null) {
                 response.complete(received);
             } else if (method.equals("Runtime.exceptionThrown")

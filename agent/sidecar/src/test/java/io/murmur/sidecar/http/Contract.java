@@ -102,7 +102,8 @@ final class Contract {
                 .filter(path -> path.getKey().contains("{")
                         && requested.startsWith(
                                 path.getKey().substring(0, path.getKey().indexOf('{')))
-                        && requested.endsWith(path.getKey().substring(path.getKey().indexOf('}') + 1)))
+                        && requested.endsWith(
+                                path.getKey().substring(path.getKey().indexOf('}') + 1)))
                 .max(Comparator.comparingInt(path -> path.getKey().length()))
                 .map(Map.Entry::getValue)
                 .orElse(DOCUMENT.path("nowhere"));

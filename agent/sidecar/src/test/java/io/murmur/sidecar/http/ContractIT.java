@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Timeout;
 class ContractIT {
     private static final String SERVICE = "{\"port\":80,\"check\":{\"ttl\":\"1m\"}}";
 
-
     @Test
     void everyDocumentedOperationRespondsAsDocumented() throws Exception {
         try (TestSwarm swarm = new TestSwarm()) {

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.RawClient.Reply;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -25,10 +25,10 @@ class HttpIT {
     private static final String LONG = "a".repeat(9_000);
 
     private static final TestSwarm SWARM = new TestSwarm();
-    private static final Sidecar SIDECAR = SWARM.start("api: {health: '127.0.0.1:0', bodyMax: 1000B, hosts: [Murmur.Internal]}");
+    private static final Sidecar SIDECAR =
+            SWARM.start("api: {health: '127.0.0.1:0', bodyMax: 1000B, hosts: [Murmur.Internal]}");
     private static final InetSocketAddress API =
             Objects.requireNonNull(SIDECAR.api()).bound();
-
 
     @AfterAll
     static void stop() {

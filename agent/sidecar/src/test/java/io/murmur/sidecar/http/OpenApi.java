@@ -168,8 +168,7 @@ final class OpenApi {
             default ->
                 switch (path.substring(path.indexOf('{'))) {
                     case "{key}" -> "The key. A `/` in it may be literal or encoded as `%2F`.";
-                    case "{question}" ->
-                        "The id of the question, or a unique prefix of it.";
+                    case "{question}" -> "The id of the question, or a unique prefix of it.";
                     case "{service}" -> "The name of the service.";
                     case "{session}" -> "The id of the session.";
                     case "{restore}" -> "The id of the restore.";
@@ -189,7 +188,9 @@ final class OpenApi {
         };
         String defaultValue = parameter.defaultValue();
         if (defaultValue != null) {
-            schema.put("default", parameter.values() instanceof Range ? (Object) Integer.valueOf(defaultValue) : defaultValue);
+            schema.put(
+                    "default",
+                    parameter.values() instanceof Range ? (Object) Integer.valueOf(defaultValue) : defaultValue);
         }
         return Ordered.map(
                 "name",

@@ -37,6 +37,7 @@ class RequestGuardTest {
 
     @Test
     void anUnexposedApiRejectsUnknownHostNames() {
-        assertThrows(ApiException.class, () -> check(new RequestGuard(100, false, List::of), "murmur.internal", PROGRAM));
+        assertThrows(
+                ApiException.class, () -> check(new RequestGuard(100, false, List::of), "murmur.internal", PROGRAM));
     }
 }

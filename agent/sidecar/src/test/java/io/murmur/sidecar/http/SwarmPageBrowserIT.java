@@ -3,11 +3,11 @@ package io.murmur.sidecar.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.access.Tokens;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -77,9 +77,12 @@ class SwarmPageBrowserIT {
             browser.await("document.querySelector('#writes tbody')?.textContent.includes('plain')");
 
             assertEquals(
-                    360, browser.evaluate("document.documentElement.scrollWidth").asInt(), "no horizontal overflow");
+                    360,
+                    browser.evaluate("document.documentElement.scrollWidth").asInt(),
+                    "no horizontal overflow");
             assertEquals(0, browser.evaluate("document.images.length").asInt(), "markup is not interpreted");
-            assertEquals(MARKUP + " · Murmur", browser.evaluate("document.title").asText());
+            assertEquals(
+                    MARKUP + " · Murmur", browser.evaluate("document.title").asText());
             assertEquals(List.of(), browser.errors());
         }
     }

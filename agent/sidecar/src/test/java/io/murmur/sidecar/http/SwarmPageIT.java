@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.protocol.manual.Page;
 import io.murmur.sidecar.access.AccessRole;
 import io.murmur.sidecar.access.Tokens;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.http.RawClient.Reply;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
@@ -12,6 +11,7 @@ import io.murmur.sidecar.kv.BatchDocuments.DeletedDocument;
 import io.murmur.sidecar.kv.BatchDocuments.WrittenDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 /** Batch writes and bulk deletes. */
 class BatchIT {
     private static final TestSwarm SWARM = new TestSwarm();
-    private static Requests api = Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
-
+    private static Requests api =
+            Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
 
     @AfterAll
     static void stop() {

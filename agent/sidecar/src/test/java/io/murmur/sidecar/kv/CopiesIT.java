@@ -3,7 +3,6 @@ package io.murmur.sidecar.kv;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
@@ -11,6 +10,7 @@ import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
 import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.AfterEach;
@@ -52,7 +52,7 @@ class CopiesIT {
         }
         Problem problem = assertProblem(504, api.put("/v1/entries/rare?copies=4&within=300ms", "x"));
         assertEquals(3, problem.copies());
-        assertEquals(200, api.get("/v1/entries/rare").statusCode(), "it stays written");
+        assertEquals(200, api.get("/v1/entries/rare").statusCode(), "the write stays in effect");
         assertProblem(400, api.put("/v1/entries/rare?copies=0", "x"));
         assertProblem(400, api.put("/v1/entries/rare?copies=2&scope=agent", "x"));
         assertProblem(400, api.put("/v1/entries/rare?copies=2&within=1h", "x"));
@@ -61,5 +61,4 @@ class CopiesIT {
     private static String version(HttpResponse<String> response) throws IOException {
         return Json.read(response.body(), EntryDocument.class).version();
     }
-
 }

@@ -3,11 +3,11 @@ package io.murmur.sidecar.kv;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.sidecar.testing.TestSwarm;
-import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
 import org.junit.jupiter.api.Test;
 
 /** An agent at its storage limits. */
@@ -24,12 +24,12 @@ class FullIT {
             assertEquals(200, api.put("/v1/entries/long", "x".repeat(60_000)).statusCode());
             assertProblem(507, api.put("/v1/entries/longer", "x".repeat(60_001)));
             Eventually.until(() -> api.get("/v1/health").body().contains("the agent is full"));
-            assertEquals(200, api.put("/v1/entries/0", "short").statusCode(), "a write that needs no space is accepted");
+            assertEquals(
+                    200, api.put("/v1/entries/0", "short").statusCode(), "a write that needs no space is accepted");
             assertEquals(200, api.delete("/v1/entries/1").statusCode());
             assertEquals(200, api.put("/v1/entries/4", value).statusCode());
             EntriesDocument list = Json.read(api.get("/v1/entries").body(), EntriesDocument.class);
             assertEquals(5, list.entries().size());
         }
     }
-
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
@@ -14,6 +13,7 @@ import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.store.DiskStore;
 import io.murmur.sidecar.swarm.MemberDocuments.MemberDocument;
 import io.murmur.sidecar.swarm.MemberDocuments.MembersDocument;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,10 +40,10 @@ class IdentityIT {
     }
 
     private Sidecar start(String name, String dataDir) {
-        return swarm.start("{agent: {name: %s}, store: {dataDir: '%s', interval: 100ms}, api: {watchHistory: 16, watchersMax: 8}}"
-                .formatted(name, dataDir.isEmpty() ? "" : directory.resolve(dataDir)));
+        return swarm.start(
+                "{agent: {name: %s}, store: {dataDir: '%s', interval: 100ms}, api: {watchHistory: 16, watchersMax: 8}}"
+                        .formatted(name, dataDir.isEmpty() ? "" : directory.resolve(dataDir)));
     }
-
 
     private void copy(String from, String to) throws IOException {
         Files.createDirectories(directory.resolve(to));
@@ -90,7 +90,8 @@ class IdentityIT {
         await(duplicate, "/v1/health", "\"lifecycle\":\"ready\"", "\"ok\"", "\"members\":2");
         await(duplicate, "/v1/entries?prefix=greeting", "\"hi\"");
         await(first, "/v1/members", "\"name\":\"copy\"");
-        assertEquals(200, Requests.to(duplicate).put("/v1/entries/greeting", "ho").statusCode());
+        assertEquals(
+                200, Requests.to(duplicate).put("/v1/entries/greeting", "ho").statusCode());
 
         DiskStore.renewIdentity(directory.resolve("second"));
         Sidecar second = start("second", "second");

@@ -4,8 +4,6 @@ import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.Eventually;
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
@@ -13,18 +11,22 @@ import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.run.Sidecar;
+import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Expiring entries, as an application sees them. */
+@Timeout(60)
 class LifetimeIT {
     private static final TestSwarm SWARM = new TestSwarm();
-    private static Requests api = Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
-
+    private static Requests api =
+            Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
 
     @AfterAll
     static void stop() {
@@ -62,9 +64,12 @@ class LifetimeIT {
             Sidecar owner = swarm.start();
             swarm.awaitMembers();
             Requests writer = Requests.to(owner);
-            String written = writer.put("/v1/entries/web?lifetime=owner&copies=2&within=30s", "10.0.0.1").body();
+            String written = writer.put("/v1/entries/web?lifetime=owner&copies=2&within=30s", "10.0.0.1")
+                    .body();
             assertEquals("owner", Json.read(written, EntryDocument.class).lifetime());
-            assertEquals(200, writer.put("/v1/entries/plain?copies=2&within=30s", "stays").statusCode());
+            assertEquals(
+                    200,
+                    writer.put("/v1/entries/plain?copies=2&within=30s", "stays").statusCode());
             assertEquals(200, reader.get("/v1/entries/web").statusCode());
 
             swarm.stop(owner);

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.admin.HealthDocuments.VersionDocument;
@@ -18,6 +17,7 @@ import io.murmur.sidecar.kv.EntryDocuments.EntriesDocument;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
 import io.murmur.sidecar.kv.EntryDocuments.ProofDocument;
 import io.murmur.sidecar.security.ProofCheck;
+import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.watch.WatchDocuments.ChangeDocument;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -177,7 +177,8 @@ class OwnedKeysIT {
         "403, reserved, murmur/voter?writers=self, murmur/",
         "403, reserved, 'murmur%2Fvoter?writers=self,ben', murmur/",
     })
-    void rejectsAnInvalidWriteWithAOneLineMessage(int status, String kind, String path, String expected) throws Exception {
+    void rejectsAnInvalidWriteWithAOneLineMessage(int status, String kind, String path, String expected)
+            throws Exception {
         HttpResponse<String> response = api(0).put("/v1/entries/" + path, "value");
         assertEquals(kind, kind(status, response));
         String detail = assertProblem(status, response).detail();

@@ -4,11 +4,11 @@ import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Problem;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.kv.EntryDocuments.EntryDocument;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 /** Conditional reads and writes: {@code If-Match} and {@code If-None-Match}. */
 class PreconditionsIT {
     private static final TestSwarm SWARM = new TestSwarm();
-    private static Requests api = Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
-
+    private static Requests api =
+            Requests.to(SWARM.start("{agent: {name: it, leave: 100ms}, api: {watchHistory: 16, watchersMax: 2}}"));
 
     @AfterAll
     static void stop() {

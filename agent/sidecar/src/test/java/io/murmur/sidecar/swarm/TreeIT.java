@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import io.murmur.sidecar.cli.Murmur;
 import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.http.Events;
@@ -18,6 +17,7 @@ import io.murmur.sidecar.swarm.TreeDocuments.GroupDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.LeaderDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.NodeDocument;
 import io.murmur.sidecar.swarm.TreeDocuments.TreeDocument;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -55,7 +55,8 @@ class TreeIT {
                         .distinct()
                         .count());
         assertEquals(1, views.stream().map(LeaderDocument::term).distinct().count());
-        Sidecar leader = swarm.agents().stream().filter(TreeIT::leads).findFirst().orElseThrow();
+        Sidecar leader =
+                swarm.agents().stream().filter(TreeIT::leads).findFirst().orElseThrow();
         watchUntil(List.of(leader), LeaderDocument::acts);
         assertEquals(1, swarm.agents().stream().filter(TreeIT::acts).count());
         awaitSummary(leader, AGENTS);
@@ -65,7 +66,8 @@ class TreeIT {
         }
 
         long term = leader(leader).term();
-        List<Sidecar> rest = swarm.agents().stream().filter(one -> one != leader).toList();
+        List<Sidecar> rest =
+                swarm.agents().stream().filter(one -> one != leader).toList();
         leader.node().kill();
         List<LeaderDocument> later = watchUntil(rest, document -> document.leader() != null && document.term() > term);
         assertEquals(
@@ -203,7 +205,8 @@ class TreeIT {
 
     private Sidecar leaderThatActs() throws Exception {
         watchUntil(swarm.agents(), document -> document.leader() != null);
-        Sidecar leader = swarm.agents().stream().filter(TreeIT::leads).findFirst().orElseThrow();
+        Sidecar leader =
+                swarm.agents().stream().filter(TreeIT::leads).findFirst().orElseThrow();
         watchUntil(List.of(leader), LeaderDocument::acts);
         return leader;
     }
