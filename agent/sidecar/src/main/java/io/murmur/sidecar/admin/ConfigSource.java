@@ -7,26 +7,26 @@ import io.murmur.sidecar.security.Keyring;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Where the configuration of an agent comes from. It is read at the start, and again whenever an operator asks for it. */
+/** Supplies an agent's configuration and keys, at startup and on every reload. */
 public interface ConfigSource {
-    /** Reads the configuration as it is now. */
+    /** Reads the current configuration. */
     Config config() throws ConfigException;
 
     /**
-     * Reads the keys that a configuration names.
+     * Reads the keys that the configuration specifies.
      *
-     * @throws IllegalArgumentException if they are no keys, or too many people may read them
+     * @throws IllegalArgumentException if the keys are invalid, or their file's permissions are too open
      */
     Keyring keyring(Config config) throws IOException;
 
-    /** Returns the file with the keys that a configuration names; null if they are in no file of their own. */
+    /** Returns the configured key file, or null if the keys have no file of their own. */
     @Nullable
     KeyFile keyFile(Config config);
 
-    /** Is told of the configuration that the agent has taken, for what concerns the process and not the agent. */
+    /** Called after a reload, to apply the settings that belong to the process rather than the agent. */
     default void taken(Config config) {}
 
-    /** Returns a source that never changes, of an agent without a file. */
+    /** Returns a constant source, for an agent without a configuration file. */
     static ConfigSource of(Config config, Keyring keyring) {
         return new ConfigSource() {
             @Override
@@ -35,12 +35,12 @@ public interface ConfigSource {
             }
 
             @Override
-            public Keyring keyring(Config named) {
+            public Keyring keyring(Config ignored) {
                 return keyring;
             }
 
             @Override
-            public @Nullable KeyFile keyFile(Config named) {
+            public @Nullable KeyFile keyFile(Config ignored) {
                 return null;
             }
         };

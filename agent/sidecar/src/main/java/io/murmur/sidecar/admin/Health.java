@@ -11,7 +11,7 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
 import java.util.List;
 
-/** Answers requests for the agent's health. A person gets exact hashes; a supervisor gets an answer at once. */
+/** The health routes. Operators get exact state hashes; probes get a prompt response. */
 public final class Health {
 
     private final Node node;
@@ -25,12 +25,12 @@ public final class Health {
     /** Returns the health routes. If {@code exact}, {@code /v1/health} waits for the current hashes; probes never do. */
     public List<Route> routes(boolean exact) {
         return List.of(
-                route(Route.HEALTH, request -> exact ? now() : soon(false))
-                        .does("Shows how the agent is: 200 if it is ready, or else 503."),
-                route(Route.HEALTH + "/ready", request -> soon(false))
-                        .does("Does the same without waiting: the hashes may be a moment old."),
-                route(Route.HEALTH + "/live", request -> soon(true))
-                        .does("Shows the same, and answers 200 as long as the agent has not left."));
+                route(Route.HEALTH, request -> exact ? exactResponse() : probeResponse(false))
+                        .does("Returns the agent's health: 200 if it is ready, otherwise 503."),
+                route(Route.HEALTH + "/ready", request -> probeResponse(false))
+                        .does("Readiness probe: 200 if the agent is ready, otherwise 503. The hashes may be stale."),
+                route(Route.HEALTH + "/live", request -> probeResponse(true))
+                        .does("Liveness probe: 200 until the agent has left the swarm. The hashes may be stale."));
     }
 
     private static Route route(String path, Route.Handler handler) {
@@ -40,17 +40,17 @@ public final class Health {
                 .tells(503, "application/json", HealthDocument.class);
     }
 
-    private ApiResponse now() {
+    private ApiResponse exactResponse() {
         View view = node.view();
-        return answer(view, StateHashes.Known.of(view.state()), false);
+        return response(view, StateHashes.Known.of(view.state()), false);
     }
 
-    private ApiResponse soon(boolean living) {
-        return answer(node.view(), hashes.soon(), living);
+    private ApiResponse probeResponse(boolean liveness) {
+        return response(node.view(), hashes.soon(), liveness);
     }
 
-    /** @param living whether the answer is 200 for an agent that is alive but not ready */
-    private ApiResponse answer(View view, StateHashes.Known hashes, boolean living) {
+    /** @param liveness whether to respond with 200 if the agent is live but not ready */
+    private ApiResponse response(View view, StateHashes.Known hashes, boolean liveness) {
         List<TroubleDocument> troubles =
                 node.troubles().now().stream().map(TroubleDocument::of).toList();
         boolean ready = view.lifecycle() == Lifecycle.READY && node.troubles().ready();
@@ -65,6 +65,6 @@ public final class Health {
                 hashes.swarm(),
                 troubles.isEmpty() ? "ok" : "degraded",
                 troubles);
-        return ApiResponse.json((living ? live : ready) ? 200 : 503, document);
+        return ApiResponse.json((liveness ? live : ready) ? 200 : 503, document);
     }
 }

@@ -6,22 +6,22 @@ import io.murmur.sidecar.health.Troubles.Report;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON documents about the agent's health and version. */
+/** The JSON documents for the agent's health and version. */
 public final class HealthDocuments {
     private HealthDocuments() {}
 
     /**
-     * How the agent is.
+     * The agent's health.
      *
-     * @param live whether it has not left
-     * @param ready whether it is a member of the swarm and can do what it is asked
+     * @param live true until the agent has left the swarm
+     * @param ready whether it has joined the swarm and can serve requests
      * @param lifecycle {@code new}, {@code joining}, {@code ready}, {@code silent}, {@code leaving} or {@code left}
-     * @param members how many live agents it knows, itself included
-     * @param entries how many entries it holds
-     * @param root the hash of all that it shares with its group
-     * @param swarmRoot the hash of all that the whole swarm shares
+     * @param members the number of live agents that it knows, including itself
+     * @param entries the number of entries that it stores
+     * @param root the hash of the state that it shares with its group
+     * @param swarmRoot the hash of the state that the whole swarm shares
      * @param status {@code ok}, or {@code degraded} while there is any trouble
-     * @param troubles all that is wrong with the agent now
+     * @param troubles the agent's current health problems
      */
     public record HealthDocument(
             boolean live,
@@ -35,11 +35,11 @@ public final class HealthDocuments {
             List<TroubleDocument> troubles) {}
 
     /**
-     * Something that is wrong with the agent.
+     * A health problem of the agent.
      *
-     * @param trouble {@code store}, {@code clock}, {@code identity}, {@code memory}, {@code key}, {@code seeds} or {@code
-     *     address}
-     * @param reason one sentence for operators
+     * @param trouble the kind of problem, such as {@code store}, {@code clock}, {@code identity}, {@code memory},
+     *     {@code key}, {@code seeds} or {@code address}
+     * @param reason a human-readable explanation
      */
     public record TroubleDocument(String trouble, String reason) {
         static TroubleDocument of(Report report) {
@@ -48,15 +48,15 @@ public final class HealthDocuments {
     }
 
     /**
-     * The agent that answers, and its version.
+     * The agent's identity and version.
      *
-     * @param version of Murmur
-     * @param agent its id: 16 hexadecimal digits
-     * @param name chosen by its operator
-     * @param address for the datagrams of other agents
-     * @param incarnation grows when the agent restarts or refutes a suspicion
-     * @param identity what keys with writers name it by: 32 hexadecimal digits, of which the first 16 are its id; earlier
-     *     releases do not tell it
+     * @param version the Murmur version
+     * @param agent the agent's id, 16 hexadecimal digits
+     * @param name the name chosen by its operator
+     * @param address its gossip address
+     * @param incarnation increases when the agent restarts or refutes a suspicion
+     * @param identity identifies the agent as the writer of an owned key: 32 hexadecimal digits, starting with its id;
+     *     older releases omit it
      */
     public record VersionDocument(
             String version,

@@ -11,13 +11,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that all agents of a swarm are to have, in their order. An agent that lacks a new key finds it in the plan, sealed
- * under an older one.
+ * The ordered keys that every agent of a swarm should have. The plan carries each new key encrypted under an older one.
  *
- * @param retired the numbers of keys that were in service before, the last ones first
+ * @param retired the numbers of keys no longer in use, most recent first
  */
 record KeyPlan(List<Item> items, List<Integer> retired) {
-    /** The most keys at a time. A change needs two, and a third if it is changed again before all is done. */
+    /** A rotation needs two keys, and a third if another rotation starts before it finishes. */
     static final int KEYS_MAX = 4;
 
     private static final int RETIRED_MAX = 16;
@@ -26,7 +25,7 @@ record KeyPlan(List<Item> items, List<Integer> retired) {
     /**
      * One key of the plan.
      *
-     * @param wrapped the key, sealed under another one; empty if the agents have it from their files
+     * @param wrapped the key, encrypted under another; empty if agents must already have it in their key files
      */
     record Item(int number, Bytes wrapped) {
         @Nullable
@@ -41,16 +40,16 @@ record KeyPlan(List<Item> items, List<Integer> retired) {
     }
 
     /**
-     * Plans keys after an earlier plan.
+     * Returns the successor of a plan.
      *
-     * @param numbers of the keys in their order
-     * @param before null if there is none
+     * @param numbers the key numbers, primary first
+     * @param before the previous plan, or null if there is none
      */
     static KeyPlan of(List<Integer> numbers, @Nullable KeyPlan before) {
-        List<Item> told = before == null ? List.of() : before.items;
+        List<Item> previous = before == null ? List.of() : before.items;
         List<Integer> known = before == null ? List.of() : before.known();
         List<Item> items = numbers.stream()
-                .map(number -> told.stream()
+                .map(number -> previous.stream()
                         .filter(item -> item.number == number && item.isSealedUnder(numbers))
                         .findFirst()
                         .orElse(new Item(number, Bytes.NONE)))
@@ -62,7 +61,7 @@ record KeyPlan(List<Item> items, List<Integer> retired) {
         return new KeyPlan(items, retired);
     }
 
-    /** Returns the plan with one more key, the last. */
+    /** Returns this plan with a key appended. */
     KeyPlan plus(Item item) {
         return new KeyPlan(Stream.concat(items.stream(), Stream.of(item)).toList(), retired);
     }
@@ -76,8 +75,8 @@ record KeyPlan(List<Item> items, List<Integer> retired) {
     }
 
     /**
-     * Returns the keys of an agent after this plan. If the agent has a key that the plan does not know, somebody has changed its
-     * file since, and the file counts. If the agent cannot have the first key of the plan, it keeps what it has.
+     * Applies this plan to an agent's keyring. Returns the keyring unchanged if it has a key unknown to the plan, which
+     * means that an operator has edited the key file since, or if the agent cannot obtain the plan's primary key.
      */
     Keyring follow(Keyring ring) {
         if (!known().containsAll(ring.numbers())) {
@@ -104,7 +103,7 @@ record KeyPlan(List<Item> items, List<Integer> retired) {
         return bytes;
     }
 
-    /** Reads a plan. Returns null for anything else. */
+    /** Decodes a plan, or returns null if it is malformed. */
     static @Nullable KeyPlan read(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
@@ -122,8 +121,8 @@ record KeyPlan(List<Item> items, List<Integer> retired) {
             for (int left = in.get(); left > 0; left--) {
                 retired.add(in.getShort() & 0xFFFF);
             }
-            boolean good = !items.isEmpty() && items.size() <= KEYS_MAX && !in.hasRemaining();
-            return good ? new KeyPlan(List.copyOf(items), List.copyOf(retired)) : null;
+            boolean valid = !items.isEmpty() && items.size() <= KEYS_MAX && !in.hasRemaining();
+            return valid ? new KeyPlan(List.copyOf(items), List.copyOf(retired)) : null;
         } catch (BufferUnderflowException e) {
             return null;
         }

@@ -4,12 +4,11 @@ import io.murmur.config.Config;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.Keyring;
 
-/** The keys that a running agent uses now. A caller that changes them holds the lock of this object meanwhile. */
+/** The keyring that a running agent uses. Callers synchronise on this object while they change it. */
 public final class LiveKeys {
     private final Node node;
     private volatile Keyring ring;
 
-    /** @param ring the keys that the agent has started with */
     public LiveKeys(Node node, Keyring ring) {
         this.node = node;
         this.ring = ring;
@@ -23,7 +22,7 @@ public final class LiveKeys {
         return ring;
     }
 
-    /** Has the agent use other keys, and the settings that may change while it runs. Waits until they are in force. */
+    /** Applies a keyring and the reloadable settings. Blocks until they are in effect. */
     void take(Config config, Keyring next) {
         node.take(config, next).join();
         ring = next;

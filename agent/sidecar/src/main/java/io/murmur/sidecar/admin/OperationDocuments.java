@@ -6,15 +6,15 @@ import io.murmur.sidecar.security.Keyring;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The documents of the API for operators. Their comments are descriptions as well, as in {@link Documents}. */
+/** The JSON documents of the admin routes. As in {@link Documents}, their comments become the API's descriptions. */
 public final class OperationDocuments {
     private OperationDocuments() {}
 
     /**
-     * What came of reading the configuration again.
+     * The result of a configuration reload.
      *
-     * @param taken the settings that have changed and are in force now, such as {@code log.level}
-     * @param restart the settings that have changed and need a restart
+     * @param taken the changed settings that are now in effect, such as {@code log.level}
+     * @param restart the changed settings that require a restart
      */
     public record ReloadDocument(List<String> taken, List<String> restart) {
         static ReloadDocument of(Reload.Result result) {
@@ -23,10 +23,10 @@ public final class OperationDocuments {
     }
 
     /**
-     * The keys of the swarm, by their numbers. The keys themselves are never told.
+     * The swarm's keys, identified by number. Key material is never returned.
      *
-     * @param key the one that was added, used or removed; absent if nothing was asked to change
-     * @param agents all members that have not left, the one that answers first
+     * @param key the key that was added, made primary or removed; absent if no change was requested
+     * @param agents all members that have not left, starting with this agent
      */
     public record KeysDocument(@Nullable String key, List<KeyHolderDocument> agents) {
         static KeysDocument of(@Nullable Integer changed, List<Holder> holders) {
@@ -37,13 +37,13 @@ public final class OperationDocuments {
     }
 
     /**
-     * The keys of an agent.
+     * The keys of one agent.
      *
-     * @param id of the agent
-     * @param name of the agent
+     * @param id the agent's id
+     * @param name the agent's name
      * @param status {@code alive}, {@code suspect} or {@code dead}
-     * @param keys the numbers of its keys, four hexadecimal digits each: it seals with the first and opens with all; empty if it
-     *     has not told them, as agents do while a swarm has one key
+     * @param keys its key numbers, four hexadecimal digits each; it encrypts with the first and decrypts with any.
+     *     Empty if it has not published them, which is normal while the swarm has a single key
      */
     public record KeyHolderDocument(String id, String name, String status, List<String> keys) {
         static KeyHolderDocument of(Holder holder) {

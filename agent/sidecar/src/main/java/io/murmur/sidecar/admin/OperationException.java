@@ -1,20 +1,20 @@
 package io.murmur.sidecar.admin;
 
-/** Tells an operator why a running agent does not do what it was asked. Nothing was changed. */
+/** Thrown when an agent rejects an operator's request. Nothing has changed. */
 public final class OperationException extends Exception {
     private final Reason reason;
 
-    /** Why an agent does not do it. */
+    /** Why the request was rejected. */
     public enum Reason {
-        /** The configuration or the keys that it names are wrong. */
+        /** The configuration or its keys are invalid. */
         CONFIGURATION,
-        /** The agent cannot change the file with its keys. */
+        /** The agent cannot update its key file. */
         KEY_FILE,
-        /** No agent has a key with this number. */
+        /** The agent has no key with this number. */
         UNKNOWN_KEY,
-        /** The agent takes no writes now. */
+        /** The agent cannot accept writes at present. */
         BUSY,
-        /** Other agents would be cut off. */
+        /** The change would cut off other agents. */
         CUT
     }
 

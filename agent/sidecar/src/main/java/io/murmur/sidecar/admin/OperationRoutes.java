@@ -27,29 +27,26 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the API does for operators. */
+/** The admin routes: reload, key rotation, version and health. */
 public record OperationRoutes(Node node, Operations operations, String version) implements Feature {
-    /** A step of a change of keys. Returns the number of the key, or null if nothing changes. */
+    /** A key rotation step. Returns the number of the affected key, or null if it changes nothing. */
     @FunctionalInterface
     private interface Step {
         @Nullable
-        Integer take() throws OperationException;
+        Integer run() throws OperationException;
     }
 
     @Override
     public List<Route> routes() {
         Route version = Route.get("/v1/version", request -> showVersion())
-                .does("Shows the agent that answers, and its version.")
+                .does("Returns the agent's identity and version.")
                 .tells(VersionDocument.class);
-        return Stream.of(ofKeys(), List.of(version), new Health(node).routes(true))
+        return Stream.of(reloadAndKeyRoutes(), List.of(version), new Health(node).routes(true))
                 .flatMap(List::stream)
                 .toList();
     }
 
-    @Override
-    public void tick() {
-        operations.keys().look();
-    }
+    
 
     private ApiResponse showVersion() {
         Member self = node.self();
@@ -64,34 +61,34 @@ public record OperationRoutes(Node node, Operations operations, String version) 
                         node.writer().hex()));
     }
 
-    private List<Route> ofKeys() {
+    private List<Route> reloadAndKeyRoutes() {
         return List.of(
                 Route.post("/v1/reload", request -> reload())
                         .needs(AccessRole.ADMIN)
-                        .does("Has the agent read its configuration and its keys again.")
+                        .does("Reloads the agent's configuration and keys.")
                         .tells(ReloadDocument.class)
                         .refuses(CONFIGURATION, CUT),
                 Route.get("/v1/keys", request -> keys(() -> null))
-                        .does("Lists the numbers of the keys that the agents have.")
+                        .does("Lists each agent's key numbers.")
                         .tells(KeysDocument.class),
                 Route.post("/v1/keys", request -> keys(operations.keys()::add))
                         .needs(AccessRole.ADMIN)
-                        .does("Makes a new key and gives it to all agents.")
+                        .does("Generates a key and distributes it to all agents.")
                         .tells(KeysDocument.class)
                         .refuses(KEY_FILE, CUT, BUSY),
                 Route.put("/v1/keys/{id}", request -> keys(request, operations.keys()::share))
                         .needs(AccessRole.ADMIN)
-                        .does("Gives all agents a key that this one has in its file.")
+                        .does("Distributes a key from this agent's key file to all agents.")
                         .tells(KeysDocument.class)
                         .refuses(NOT_FOUND, CUT, BUSY),
                 Route.put("/v1/keys/{id}/use", request -> keys(request, operations.keys()::use))
                         .needs(AccessRole.ADMIN)
-                        .does("Has all agents seal with a key that all of them have.")
+                        .does("Makes all agents encrypt with a key. Every agent must already have it.")
                         .tells(KeysDocument.class)
                         .refuses(NOT_FOUND, CUT, BUSY),
                 Route.delete("/v1/keys/{id}", request -> keys(request, operations.keys()::remove))
                         .needs(AccessRole.ADMIN)
-                        .does("Has all agents forget a key with which none of them seals.")
+                        .does("Removes a key from all agents. No agent may still encrypt with it.")
                         .tells(KeysDocument.class)
                         .refuses(NOT_FOUND, CUT, BUSY));
     }
@@ -100,50 +97,50 @@ public record OperationRoutes(Node node, Operations operations, String version) 
         try {
             return ApiResponse.json(200, ReloadDocument.of(operations.reload().now()));
         } catch (OperationException e) {
-            throw refused(e);
+            throw toApiException(e);
         }
     }
 
-    /** Something to do with the key of a number. */
+    /** A key rotation step that acts on an existing key. */
     @FunctionalInterface
     private interface Change {
-        void make(int number) throws OperationException;
+        void apply(int number) throws OperationException;
     }
 
     private ApiResponse keys(ApiRequest request, Change change) throws ApiException {
         int number = number(new String(request.key(), StandardCharsets.UTF_8));
         return keys(() -> {
-            change.make(number);
+            change.apply(number);
             return number;
         });
     }
 
     private ApiResponse keys(Step step) throws ApiException {
         try {
-            Integer changed = step.take();
+            Integer changed = step.run();
             return ApiResponse.json(
                     200, KeysDocument.of(changed, operations.keys().holders()));
         } catch (OperationException e) {
-            throw refused(e);
+            throw toApiException(e);
         }
     }
 
     private static int number(String text) throws ApiException {
         if (text.length() != 4 || !text.chars().allMatch(HexFormat::isHexDigit)) {
             throw new ApiException(
-                    Problem.notFound("the number of a key has four hexadecimal digits, not \"" + text + "\""));
+                    Problem.notFound("a key number has four hexadecimal digits, not \"" + text + "\""));
         }
         return HexFormat.fromHexDigits(text);
     }
 
-    private static ApiException refused(OperationException why) {
-        ProblemKind kind = switch (why.reason()) {
+    private static ApiException toApiException(OperationException e) {
+        ProblemKind kind = switch (e.reason()) {
             case CONFIGURATION -> CONFIGURATION;
             case KEY_FILE -> KEY_FILE;
             case UNKNOWN_KEY -> NOT_FOUND;
             case BUSY -> BUSY;
             case CUT -> CUT;
         };
-        return new ApiException(Problem.of(kind, String.valueOf(why.getMessage())));
+        return new ApiException(Problem.of(kind, String.valueOf(e.getMessage())));
     }
 }

@@ -5,14 +5,15 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.Keyring;
 import java.util.function.Consumer;
 
-/** All that an operator changes at a running agent. */
+/** The changes that an operator can make to a running agent. */
 public record Operations(Reload reload, SwarmKeys keys) {
     /**
-     * Begins to serve an agent.
+     * Creates the operations of a started agent.
      *
-     * @param ring the keys that the agent has started with
-     * @param entries watches the agent since its start
-     * @param check throws an {@link IllegalArgumentException} if an agent with the configuration could not start here
+     * @param ring the keyring that the agent started with
+     * @param entries must have observed the agent since it started
+     * @param check throws {@link IllegalArgumentException} if an agent could not start on this host with a
+     *     configuration
      */
     public static Operations of(
             Node node, Keyring ring, ConfigSource source, KeyEntries entries, Consumer<Config> check) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Has a running agent read its configuration again. A configuration that is wrong changes nothing. For any thread. */
+/** Reloads the configuration of a running agent. An invalid configuration changes nothing. Thread-safe. */
 public final class Reload {
     private static final Logger LOG = System.getLogger(Reload.class.getName());
 
@@ -19,7 +19,10 @@ public final class Reload {
     private final LiveKeys keys;
     private final Consumer<Config> check;
 
-    /** @param check throws an {@link IllegalArgumentException} if an agent with the configuration could not start here */
+    /**
+     * @param check throws {@link IllegalArgumentException} if an agent could not start on this host with a
+     *     configuration
+     */
     public Reload(ConfigSource source, LiveKeys keys, Consumer<Config> check) {
         this.source = source;
         this.keys = keys;
@@ -27,10 +30,10 @@ public final class Reload {
     }
 
     /**
-     * What came of it.
+     * The result of a reload.
      *
-     * @param taken the paths of the settings that have changed and are in force
-     * @param restart the paths of the settings that have changed and need a restart
+     * @param taken the paths of the changed settings that are now in effect
+     * @param restart the paths of the changed settings that require a restart
      */
     public record Result(List<String> taken, List<String> restart) {
         @Override
@@ -40,11 +43,11 @@ public final class Reload {
         }
     }
 
-    /** Reads the configuration, and takes what may change while the agent runs. */
+    /** Reads the configuration and applies the reloadable settings. */
     public Result now() throws OperationException {
         try {
-            Result result = take();
-            LOG.log(Logger.Level.INFO, "read the configuration again: {0}", result);
+            Result result = apply();
+            LOG.log(Logger.Level.INFO, "reloaded the configuration: {0}", result);
             return result;
         } catch (OperationException e) {
             LOG.log(Logger.Level.WARNING, "the configuration stays as it was: {0}", e.getMessage());
@@ -52,7 +55,7 @@ public final class Reload {
         }
     }
 
-    private Result take() throws OperationException {
+    private Result apply() throws OperationException {
         synchronized (keys) {
             ConfigChange change;
             Keyring ring;
@@ -66,11 +69,11 @@ public final class Reload {
             } catch (ConfigException | IOException | IllegalArgumentException e) {
                 throw new OperationException(Reason.CONFIGURATION, String.valueOf(e.getMessage()));
             }
-            refuseCut(ring);
+            requireSharedKey(ring);
             List<String> taken = new ArrayList<>(change.taken());
-            String place = change.config().security().keys().isEmpty() ? "security.keyFile" : "security.keys";
-            if (!ring.equals(keys.ring()) && !taken.contains(place)) {
-                taken.add(place);
+            String setting = change.config().security().keys().isEmpty() ? "security.keyFile" : "security.keys";
+            if (!ring.equals(keys.ring()) && !taken.contains(setting)) {
+                taken.add(setting);
             }
             keys.take(change.config(), ring);
             source.taken(change.config());
@@ -78,12 +81,12 @@ public final class Reload {
         }
     }
 
-    /** A change of keys goes by steps that have a key in common. Without one, the agent would be cut off at once. */
-    private void refuseCut(Keyring ring) throws OperationException {
+    /** Successive keyrings must overlap, or the agent would be cut off immediately. */
+    private void requireSharedKey(Keyring ring) throws OperationException {
         if (ring.numbers().stream().noneMatch(keys.ring().numbers()::contains)) {
             throw new OperationException(
                     Reason.CUT,
-                    "none of the new keys is one that the agent has now, so it would be cut off at once: put the new key"
+                    "the new keys share none with the current ones, so the agent would be cut off: add the new key"
                             + " beside the old one first, or restart the agent");
         }
     }

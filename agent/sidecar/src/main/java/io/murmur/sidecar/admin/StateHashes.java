@@ -9,21 +9,21 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes of the agent's state, for supervisors. After thousands of writes, hashing takes longer than a supervisor waits. It
- * gets the last known hashes then.
+ * Computes the state hashes for health probes. After thousands of writes, hashing can outlast a probe's timeout, so a
+ * probe falls back to the last known hashes.
  */
 final class StateHashes {
-    private static final long PATIENCE_MILLIS = 30;
+    private static final long TIMEOUT_MILLIS = 30;
 
     private final Node node;
     private @Nullable Known last;
     private @Nullable CompletableFuture<Known> next;
 
     /**
-     * The hashes of one state, as text.
+     * The hashes of one state, in hexadecimal.
      *
-     * @param whole of all that the agent shares with its group
-     * @param swarm of what the whole swarm shares
+     * @param whole the root of everything that the agent shares with its group
+     * @param swarm the root of what the whole swarm shares
      */
     record Known(String whole, String swarm) {
         static Known of(State state) {
@@ -37,14 +37,14 @@ final class StateHashes {
         this.node = node;
     }
 
-    /** Returns the current hashes, or the last known ones if hashing takes long. Only the first call always waits. */
+    /** Returns the current hashes, or the last known ones after a short timeout. The first call always waits. */
     Known soon() {
         CompletableFuture<Known> hashing = hashing();
         Known before = last();
         return before == null
                 ? hashing.join()
                 : hashing.copy()
-                        .completeOnTimeout(before, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                        .completeOnTimeout(before, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                         .join();
     }
 
@@ -52,27 +52,27 @@ final class StateHashes {
         return last;
     }
 
-    /** Starts to hash the current state, unless another state is being hashed. */
+    /** Starts hashing the current state, unless hashing is already in progress. */
     private synchronized CompletableFuture<Known> hashing() {
         CompletableFuture<Known> current = next;
         if (current == null || current.isDone()) {
-            CompletableFuture<Known> begun = new CompletableFuture<>();
-            Thread.ofPlatform().daemon().name("murmur-roots").start(() -> hash(begun));
-            next = begun;
-            return begun;
+            CompletableFuture<Known> result = new CompletableFuture<>();
+            Thread.ofPlatform().daemon().name("murmur-roots").start(() -> hash(result));
+            next = result;
+            return result;
         }
         return current;
     }
 
-    private void hash(CompletableFuture<Known> begun) {
+    private void hash(CompletableFuture<Known> result) {
         try {
             Known known = Known.of(node.view().state());
             synchronized (this) {
                 last = known;
             }
-            begun.complete(known);
+            result.complete(known);
         } catch (RuntimeException | Error e) {
-            begun.completeExceptionally(e);
+            result.completeExceptionally(e);
         }
     }
 }

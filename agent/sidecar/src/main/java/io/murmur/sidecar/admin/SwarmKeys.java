@@ -1,5 +1,8 @@
 package io.murmur.sidecar.admin;
 
+import io.murmur.sidecar.feature.Feature;
+import io.murmur.protocol.ending.Lifetime;
+import io.murmur.sidecar.publish.Publisher;
 import io.murmur.hierarchical.group.Census;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.host.Refusal;
@@ -27,47 +30,48 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Changes the keys of a swarm while it runs. An operator tells one agent, which tells the others a {@link KeyPlan}. Each agent
- * writes the keys of the plan into its own key file before it uses them, and says which keys it has. A step that would cut off
- * any live agent is refused. For any thread.
+ * Rotates the keys of a running swarm. The agent that receives an operator's request publishes a {@link KeyPlan}. Every
+ * agent saves the plan's keys to its key file, starts using them, and publishes their numbers. A step that would cut
+ * off a live agent is rejected. Thread-safe.
  */
-public final class SwarmKeys {
+public final class SwarmKeys implements Feature {
     private static final Logger LOG = System.getLogger(SwarmKeys.class.getName());
 
-    /** The time that a step may take until the answer names the agents that are still missing. */
-    private static final long PATIENCE_MILLIS = 5_000;
+    /** How long a step waits for all agents. The response then shows which ones lag behind. */
+    private static final long STEP_TIMEOUT_MILLIS = 5_000;
 
     private final Node node;
     private final ConfigSource source;
     private final LiveKeys keys;
     private final KeyEntries entries;
     private final SecureRandom random = new SecureRandom();
-    private CompletableFuture<?> telling = CompletableFuture.completedFuture(null);
-    private String complaint = "";
+    private final Publisher publisher;
+    private String lastWarning = "";
 
     public SwarmKeys(ConfigSource source, LiveKeys keys, KeyEntries entries) {
         this.node = keys.node();
         this.source = source;
         this.keys = keys;
         this.entries = entries;
-        entries.learn(node.view().state());
+        this.publisher = new Publisher(node);
+entries.restore(node.view().state());
     }
 
     /**
      * An agent and its keys.
      *
-     * @param numbers of its keys, of which the first seals; empty if it has not said them
+     * @param numbers its key numbers, primary first; empty if it has not published them
      */
     public record Holder(Member member, List<Integer> numbers) {}
 
-    /** Returns the keys that this agent uses now. */
+    /** Returns this agent's current keyring. */
     public Keyring ring() {
         return keys.ring();
     }
 
-    // --- what an operator asks for ---------------------------------------------------------------------------------
+    // --- operator requests -----------------------------------------------------------------------------------------
 
-    /** Returns all members that have not left, with the keys that they have. This agent is the first. */
+    /** Returns all members that have not left and their keys, starting with this agent. */
     public List<Holder> holders() {
         List<Holder> holders = new ArrayList<>();
         long self = node.self().id();
@@ -80,37 +84,37 @@ public final class SwarmKeys {
         return holders;
     }
 
-    /** Makes a new key and gives it to all agents. Returns its number. */
+    /** Generates a key, distributes it to all agents, and returns its number. */
     public int add() throws OperationException {
         int number;
         synchronized (keys) {
             requireFile();
-            requireRoom();
-            KeyPlan before = before();
+            requireCapacity();
+            KeyPlan before = currentPlan();
             String key = Keyring.generate(random);
             while (before.known().contains(Keyring.number(key))) {
                 key = Keyring.generate(random);
             }
             number = Keyring.number(key);
-            tell(before.plus(item(key)));
+            publishPlan(before.plus(item(key)));
         }
         awaitAll(held -> held.contains(number));
         return number;
     }
 
-    /** Gives all agents a key that this one has in its file. */
+    /** Distributes a key from this agent's key file to all agents. */
     public void share(int number) throws OperationException {
         synchronized (keys) {
             requireKey(number);
-            KeyPlan before = before();
+            KeyPlan before = currentPlan();
             List<Integer> others =
                     before.numbers().stream().filter(other -> other != number).toList();
             String key = keys.ring().only(List.of(number)).encoded().getFirst();
             if (others.isEmpty() || keys.ring().numbers().getFirst() == number) {
                 throw new OperationException(
-                        Reason.CUT, "the agent seals with this key, so all others have it already");
+                        Reason.CUT, "the agent encrypts with this key, so all others already have it");
             }
-            tell(KeyPlan.of(others, before).plus(item(key)));
+            publishPlan(KeyPlan.of(others, before).plus(item(key)));
         }
         awaitAll(held -> held.contains(number));
     }
@@ -119,28 +123,28 @@ public final class SwarmKeys {
         return new KeyPlan.Item(Keyring.number(key), Bytes.of(WrappedKey.seal(keys.ring(), key, random)));
     }
 
-    /** Has all agents seal with a key that all of them have. */
+    /** Makes a key the primary, with which all agents encrypt. Every live agent must already have it. */
     public void use(int number) throws OperationException {
         synchronized (keys) {
             requireKey(number);
             require(
                     held -> held.contains(number),
-                    "these agents do not say that they have the key " + Keyring.text(number)
-                            + ", and would be cut off: %s. Put it into their key files, then `murmur reload` there");
-            KeyPlan before = before();
+                    "these agents have not reported the key " + Keyring.text(number)
+                            + ", and would be cut off: %s. Add it to their key files and run `murmur reload` there");
+            KeyPlan before = currentPlan();
             List<Integer> numbers = Stream.concat(Stream.of(number), before.numbers().stream())
                     .distinct()
                     .toList();
-            tell(KeyPlan.of(numbers, before));
+            publishPlan(KeyPlan.of(numbers, before));
         }
         awaitAll(held -> held.indexOf(number) == 0);
     }
 
-    /** Has all agents forget a key with which none of them seals. */
+    /** Removes a key from all agents. It must not be any live agent's primary. */
     public void remove(int number) throws OperationException {
         synchronized (keys) {
             requireKey(number);
-            KeyPlan before = before();
+            KeyPlan before = currentPlan();
             List<Integer> numbers =
                     before.numbers().stream().filter(other -> other != number).toList();
             require(
@@ -148,26 +152,26 @@ public final class SwarmKeys {
                             && !held.isEmpty()
                             && numbers.contains(held.getFirst())
                             && held.contains(numbers.getFirst()),
-                    "these agents seal with the key " + Keyring.text(number)
-                            + " or do not say with which, and would be cut off: %s. `murmur keys use` gives them another");
-            tell(KeyPlan.of(numbers, before));
+                    "these agents encrypt with the key " + Keyring.text(number)
+                            + " or have not reported their keys, and would be cut off: %s. Switch to another with `murmur keys use`");
+            publishPlan(KeyPlan.of(numbers, before));
         }
         awaitAll(held -> !held.contains(number));
     }
 
-    /** Returns a plan with the keys that this agent has, after the newest plan of the swarm, which it must have followed. */
-    private KeyPlan before() throws OperationException {
-        look();
-        KeyEntries.Told told = entries.plan();
-        if (told != null && !told.plan().follow(keys.ring()).equals(keys.ring())) {
+    /** Returns this agent's keys as a successor of the swarm's newest plan. Throws if it could not apply that plan. */
+    private KeyPlan currentPlan() throws OperationException {
+        tick();
+        KeyPlan newest = entries.plan();
+        if (newest != null && !newest.follow(keys.ring()).equals(keys.ring())) {
             throw new OperationException(
                     Reason.KEY_FILE,
-                    "this agent could not take the last change of keys: see its log, or ask another agent");
+                    "this agent could not apply the last key change: see its log, or use another agent");
         }
-        return KeyPlan.of(keys.ring().numbers(), told == null ? null : told.plan());
+        return KeyPlan.of(keys.ring().numbers(), newest);
     }
 
-    private void requireRoom() throws OperationException {
+    private void requireCapacity() throws OperationException {
         if (keys.ring().numbers().size() >= KeyPlan.KEYS_MAX) {
             throw new OperationException(
                     Reason.CUT, "the swarm has " + KeyPlan.KEYS_MAX + " keys already: remove one that is not in use");
@@ -175,7 +179,7 @@ public final class SwarmKeys {
     }
 
     private void requireKey(int number) throws OperationException {
-        look();
+        tick();
         if (!keys.ring().numbers().contains(number)) {
             throw new OperationException(
                     Reason.UNKNOWN_KEY, "this agent has no key " + Keyring.text(number) + "; see `murmur keys`");
@@ -186,34 +190,34 @@ public final class SwarmKeys {
         if (source.keyFile(node.config()) == null) {
             throw new OperationException(
                     Reason.KEY_FILE,
-                    "this agent's keys are in its configuration, where it cannot change them: put them into a"
-                            + " security.keyFile, or ask an agent that has one");
+                    "this agent's keys are in its configuration, where it cannot change them: move them to a"
+                            + " security.keyFile, or use an agent that has one");
         }
     }
 
-    /** Throws unless the keys of every live agent are as wanted. */
+    /** Throws unless the keys of every live agent match. {@code why} is a format for the agents that do not. */
     private void require(Predicate<List<Integer>> wanted, String why) throws OperationException {
         String missing = missing(wanted);
         if (!missing.isEmpty()) {
             throw new OperationException(Reason.CUT, why.formatted(missing));
         }
         if (node.config().hierarchical()) {
-            long other = entries.others(wanted, owner -> node.view().roster().find(owner) != null);
+            long other = entries.count(owner -> node.view().roster().find(owner) == null, wanted.negate());
             if (other > 0) {
                 throw new OperationException(
                         Reason.CUT, why.formatted(other + " of other groups, some of which may be gone"));
             }
             long live = count();
-            long said = entries.count(wanted);
-            if (said < live) {
+            long matching = entries.count(_ -> true, wanted);
+            if (matching < live) {
                 throw new OperationException(
                         Reason.CUT,
-                        why.formatted("some of other groups, since only " + said + " of " + live + " agents say so"));
+                        why.formatted("some of other groups, since only " + matching + " of " + live + " agents have reported matching keys"));
             }
         }
     }
 
-    /** Returns the names of the live members that this agent knows whose keys are not as wanted. */
+    /** Returns the names of the live members whose keys do not match. */
     private String missing(Predicate<List<Integer>> wanted) {
         return holders().stream()
                 .filter(holder -> holder.member().status().live() && !wanted.test(holder.numbers()))
@@ -221,75 +225,73 @@ public final class SwarmKeys {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Counts a swarm with groups, of which an agent knows only the members of its own. */
+    /** Counts the live agents of a tree, where the roster covers only this agent's group. */
     private int count() throws OperationException {
         Counted counted = node.count()
-                .completeOnTimeout(new Counted.Unanswered(), PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(new Counted.Unanswered(), STEP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
         if (counted instanceof Counted.Answered(Census census) && !census.partial()) {
             return census.summary().live();
         }
         throw new OperationException(
-                Reason.BUSY, "no leader knows how many agents there are; try again a little later");
+                Reason.BUSY, "no leader knows how many agents there are; retry shortly");
     }
 
-    private void tell(KeyPlan plan) throws OperationException {
+    private void publishPlan(KeyPlan plan) throws OperationException {
         try {
-            Outcome outcome = node.put(KeyEntries.planKey(node.writer()), plan.encode(), Scope.SWARM)
+            Outcome outcome = publisher.writeOnce(KeyEntries.PLAN, Bytes.of(plan.encode()), Lifetime.FOREVER)
                     .join();
             if (outcome instanceof Outcome.Refused(Refusal reason)) {
-                throw new OperationException(Reason.BUSY, "the agent takes no writes now: " + reason);
+                throw new OperationException(Reason.BUSY, "the agent cannot accept writes: " + reason);
             }
         } catch (CompletionException e) {
-            throw new OperationException(Reason.BUSY, "the agent takes no writes now: " + e.getCause());
+            throw new OperationException(Reason.BUSY, "the agent cannot accept writes: " + e.getCause());
         }
-        look();
+        tick();
     }
 
-    /** Waits until the keys of every live agent are as wanted, or too long. The answer shows what is missing. */
+    /** Waits until the keys of every live member match, or until the timeout. */
     private void awaitAll(Predicate<List<Integer>> wanted) {
         try {
-            entries.await(() -> missing(wanted).isEmpty(), PATIENCE_MILLIS);
+            entries.await(() -> missing(wanted).isEmpty(), STEP_TIMEOUT_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    // --- what every agent does -------------------------------------------------------------------------------------
+    // --- reconciliation at every agent -----------------------------------------------------------------------------
 
-    /** Follows the newest plan, and says which keys the agent has. Call it about once a second. */
-    public void look() {
+    /** Applies the newest plan and publishes this agent's key numbers. */
+    @Override
+    public void tick() {
         synchronized (keys) {
-            KeyEntries.Told told = entries.plan();
-            if (told != null) {
-                follow(told.plan().follow(keys.ring()));
+            KeyPlan plan = entries.plan();
+            if (plan != null) {
+                adopt(plan.follow(keys.ring()));
             }
             List<Integer> numbers = keys.ring().numbers();
-            boolean said = !entries.heldBy(node.self().id()).isEmpty();
-            if ((told != null || numbers.size() > 1 || said)
-                    && telling.isDone()
-                    && !numbers.equals(entries.heldBy(node.self().id()))) {
-                // a write that is refused now is made at the next look
-                telling = node.put(KeyEntries.heldKey(node.writer()), KeyEntries.encode(numbers), Scope.SWARM);
+            // A swarm that has only ever had one key needs no entry for each agent.
+            if (plan != null || numbers.size() > 1 || !entries.heldBy(node.self().id()).isEmpty()) {
+                var _ = publisher.publish(KeyEntries.HELD, KeyEntries.encode(numbers), Lifetime.FOREVER);
             }
         }
     }
 
-    /** Saves the keys, then uses them. A key that is not on the disk would be missing after the next start. */
-    private void follow(Keyring next) {
+    /** Saves the keys before using them, so that a restart cannot lose one. */
+    private void adopt(Keyring next) {
         if (next.equals(keys.ring())) {
             return;
         }
         try {
             save(next);
         } catch (IOException e) {
-            complain("the swarm changes its keys to " + text(next) + ", and this agent cannot save them: " + e
-                    + ". Change them by hand, then `murmur reload`");
+            warnOnce("the swarm has changed its keys to " + text(next) + ", and this agent cannot save them: " + e
+                    + ". Change them by hand and run `murmur reload`");
             return;
         }
         keys.take(node.config(), next);
-        complaint = "";
-        LOG.log(Logger.Level.INFO, "the swarm changes its keys: this agent now has {0}", text(next));
+        lastWarning = "";
+        LOG.log(Logger.Level.INFO, "the swarm has changed its keys: this agent now has {0}", text(next));
     }
 
     private void save(Keyring next) throws IOException {
@@ -307,9 +309,9 @@ public final class SwarmKeys {
         file.write(next.encoded());
     }
 
-    private void complain(String why) {
-        if (!why.equals(complaint)) {
-            complaint = why;
+    private void warnOnce(String why) {
+        if (!why.equals(lastWarning)) {
+            lastWarning = why;
             LOG.log(Logger.Level.WARNING, why);
         }
     }

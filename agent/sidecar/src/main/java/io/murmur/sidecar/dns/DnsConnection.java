@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 
-/** Responds to queries over TCP. A message that is no query closes the connection. */
+/** Responds to queries over TCP. A message that is not a query closes the connection. */
 final class DnsConnection extends SimpleChannelInboundHandler<ByteBuf> {
     static final int BYTES_MAX = 0xFFFF;
 
@@ -20,7 +20,7 @@ final class DnsConnection extends SimpleChannelInboundHandler<ByteBuf> {
         var _ = response == null ? context.close() : context.writeAndFlush(response, context.voidPromise());
     }
 
-    /** Reads no further questions while the asker does not read its answers, so that these cannot fill the memory. */
+    /** Stops reading queries while the client is not reading responses, so that they cannot exhaust memory. */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         context.channel().config().setAutoRead(context.channel().isWritable());

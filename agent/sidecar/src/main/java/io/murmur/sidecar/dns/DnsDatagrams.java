@@ -31,6 +31,6 @@ final class DnsDatagrams extends SimpleChannelInboundHandler<DatagramPacket> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.log(Logger.Level.DEBUG, "no question of DNS", cause);
+        LOG.log(Logger.Level.DEBUG, "could not handle a DNS datagram", cause);
     }
 }

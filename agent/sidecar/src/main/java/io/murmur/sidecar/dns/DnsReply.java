@@ -4,19 +4,19 @@ import io.netty.handler.codec.dns.DnsResponseCode;
 import java.util.List;
 
 /**
- * What is said to a question.
+ * The response code and records for a query.
  *
- * @param answers what was asked for
- * @param more what the asker would ask for next
+ * @param answers the answer section
+ * @param more the additional section
  */
 record DnsReply(DnsResponseCode code, List<Resource> answers, List<Resource> more) {
-    /** The name is there, but not with what was asked for. */
+    /** The name exists, but has no record of the requested type. */
     static final DnsReply NO_DATA = new DnsReply(DnsResponseCode.NOERROR, List.of(), List.of());
 
-    /** There is no such name. */
+    /** The name does not exist. */
     static final DnsReply NO_NAME = new DnsReply(DnsResponseCode.NXDOMAIN, List.of(), List.of());
 
-    /** The question is not for this server. */
+    /** This server does not serve the query's zone, class or type. */
     static final DnsReply REFUSED = error(DnsResponseCode.REFUSED);
 
     static DnsReply error(DnsResponseCode code) {
@@ -27,7 +27,7 @@ record DnsReply(DnsResponseCode code, List<Resource> answers, List<Resource> mor
         return answers.isEmpty() ? NO_DATA : new DnsReply(DnsResponseCode.NOERROR, answers, List.of());
     }
 
-    /** Returns whether the answer must say how long it holds that there is nothing. */
+    /** Returns whether this is a negative response, which needs an SOA record for caching (RFC 2308). */
     boolean isNegative() {
         return answers.isEmpty() && isAuthoritative();
     }

@@ -25,10 +25,10 @@ record DnsRequest(
     private static final int POINTER = 0xC0;
 
     /**
-     * The one question of a query.
+     * The question section of a query.
      *
-     * @param name with a dot at its end; a dot within a label is replaced, so that it matches no name
-     * @param bytes its length in the query, where it follows the header
+     * @param name fully qualified; a dot within a label is replaced, so that it matches no name
+     * @param bytes the section's length; it directly follows the header
      */
     record Question(String name, DnsRecordType type, int dnsClass, int bytes) {}
 

@@ -29,11 +29,11 @@ import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Answers questions of DNS about the swarm, by datagrams and by connections, on a thread of its own. */
+/** Serves DNS queries for services and members over UDP and TCP, on its own thread. */
 public final class DnsServer implements Feature {
-    /** A longer question is cut, and then makes no sense. */
-    private static final int QUESTION_BYTES_MAX = 1_536;
-    /** Questions that one system call may fetch. */
+    /** A longer datagram is truncated, and then rejected as malformed. */
+    private static final int QUERY_BYTES_MAX = 1_536;
+    /** The maximum number of datagrams that one system call reads. */
     private static final int BATCH = 32;
 
     private static final int CONNECTIONS_MAX = 64;
@@ -46,20 +46,20 @@ public final class DnsServer implements Feature {
     private final Responder responder;
 
     /**
-     * Begins to answer.
+     * Binds the sockets and starts serving.
      *
-     * @throws IllegalArgumentException if the address is taken, or no loopback address
+     * @throws IllegalArgumentException if the address is in use or is not a loopback address
      */
     public DnsServer(Node node, Services services) throws UnknownHostException, InterruptedException {
         Config config = node.config();
-        InetSocketAddress place = HostPort.parse(config.dns().bind()).resolve();
-        if (!place.getAddress().isLoopbackAddress()) {
-            throw new IllegalArgumentException("dns.bind must be a loopback address, and " + place + " is none");
+        InetSocketAddress address = HostPort.parse(config.dns().bind()).resolve();
+        if (!address.getAddress().isLoopbackAddress()) {
+            throw new IllegalArgumentException("dns.bind must be a loopback address, not " + address);
         }
         responder = new Responder(
-                new SwarmNames(node, services, place.getAddress()), config.dns().ttlSeconds());
+                new SwarmNames(node, services, address.getAddress()), config.dns().ttlSeconds());
         loop = EventLoops.of(config.transport().sockets(), 1, "murmur-dns");
-        datagrams = bound(datagrams(config.transport().sockets()).bind(place));
+        datagrams = bound(datagrams(config.transport().sockets()).bind(address));
         // the same port, even if the system chose it
         bound(connections(config.transport().sockets()).bind(bound()));
     }
@@ -67,14 +67,14 @@ public final class DnsServer implements Feature {
     private Bootstrap datagrams(Sockets sockets) {
         boolean batches = EventLoops.resolved(sockets) == Sockets.EPOLL;
         FixedRecvByteBufAllocator buffers =
-                new FixedRecvByteBufAllocator(batches ? QUESTION_BYTES_MAX * BATCH : QUESTION_BYTES_MAX);
+                new FixedRecvByteBufAllocator(batches ? QUERY_BYTES_MAX * BATCH : QUERY_BYTES_MAX);
         Bootstrap bootstrap = new Bootstrap()
                 .group(loop)
                 .channelFactory(EventLoops.channels(sockets))
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BYTES)
                 .option(ChannelOption.RECVBUF_ALLOCATOR, buffers)
                 .handler(new DnsDatagrams(responder));
-        return batches ? bootstrap.option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, QUESTION_BYTES_MAX) : bootstrap;
+        return batches ? bootstrap.option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, QUERY_BYTES_MAX) : bootstrap;
     }
 
     private ServerBootstrap connections(Sockets sockets) {
@@ -107,17 +107,17 @@ public final class DnsServer implements Feature {
         return binding.channel();
     }
 
-    /** Returns where it answers. */
+    /** Returns the bound address. */
     public InetSocketAddress bound() {
         return (InetSocketAddress) datagrams.localAddress();
     }
 
-    /** Counts the answers since the start. */
+    /** Returns the number of responses since startup, by outcome. */
     public Map<DnsOutcome, Long> answers() {
         return responder.answers();
     }
 
-    /** Closes all sockets with their loop. */
+    /** Shuts down the event loop, which closes all sockets. */
     @Override
     public void close() {
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();

@@ -11,19 +11,19 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Something that DNS says of a name.
+ * A DNS resource record.
  *
- * @param name with a dot at its end, or {@link #ASKED}
- * @param data as it travels
+ * @param name fully qualified, or {@link #ASKED}
+ * @param data the RDATA, in wire format
  */
 record Resource(String name, DnsRecordType type, Bytes data) {
-    /** Stands for the name in the question. A message points to that name instead of repeating it (RFC 1035, 4.1.4). */
+    /** Stands for the queried name, which is written as a compression pointer (RFC 1035, 4.1.4). */
     static final String ASKED = "";
 
-    /** The question begins right after the header of 12 bytes. */
+    /** The question directly follows the 12-byte header. */
     private static final int POINTER_TO_QUESTION = 0xC00C;
 
-    /** What stands before the data, beside the name: type, class, time to live, and length. */
+    /** The fields between name and data: type, class, TTL and length. */
     private static final int HEAD_BYTES = 10;
 
     static Resource address(String name, InetAddress address) {
@@ -33,7 +33,7 @@ record Resource(String name, DnsRecordType type, Bytes data) {
                 Bytes.of(address.getAddress()));
     }
 
-    /** Says where a service listens (RFC 2782). */
+    /** Returns an SRV record (RFC 2782). */
     static Resource service(int priority, int port, String target) {
         byte[] host = encoded(target);
         ByteBuffer data = ByteBuffer.allocate(6 + host.length);
@@ -44,24 +44,22 @@ record Resource(String name, DnsRecordType type, Bytes data) {
         return new Resource(ASKED, DnsRecordType.SRV, Bytes.of(data.array()));
     }
 
-    /** Names the zone's name server. */
+    /** Returns an NS record. */
     static Resource nameServer(String server) {
         return new Resource(ASKED, DnsRecordType.NS, Bytes.of(encoded(server)));
     }
 
-    /**
-     * Says which server knows everything about a zone (RFC 1035), and how long resolvers may keep that there is nothing (RFC 2308).
-     */
+    /** Returns an SOA record (RFC 1035). Resolvers cache negative responses for {@code seconds} (RFC 2308). */
     static Resource authority(String zone, String nameServer, int serial, int seconds) {
         byte[] server = encoded(nameServer);
         byte[] contact = encoded("operator." + zone);
         ByteBuffer data = ByteBuffer.allocate(server.length + contact.length + 20);
         data.put(server).put(contact).putInt(serial);
-        data.putInt(3_600).putInt(600).putInt(86_400).putInt(seconds); // for secondary servers, but for the last
+        data.putInt(3_600).putInt(600).putInt(86_400).putInt(seconds); // refresh, retry, expire, minimum
         return new Resource(zone, DnsRecordType.SOA, Bytes.of(data.array()));
     }
 
-    /** The name ends with a dot. So its last label is empty, and that ends it. */
+    /** The name ends with a dot, so its last label is the empty one that terminates it. */
     private static byte[] encoded(String name) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(name.length() + 1);
         for (String label : name.split("\\.", -1)) {
@@ -71,7 +69,7 @@ record Resource(String name, DnsRecordType type, Bytes data) {
         return out.toByteArray();
     }
 
-    /** Returns the length in a message. */
+    /** Returns the encoded length in bytes. */
     int length() {
         return (name.equals(ASKED) ? Short.BYTES : name.length() + 1) + HEAD_BYTES + data.length();
     }

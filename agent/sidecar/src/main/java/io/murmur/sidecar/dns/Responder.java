@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the response to a query: no longer than the client accepts, and with an OPT record (RFC 6891) if the query has one. */
+/**
+ * Writes the response to a query, within the client's size limit, and with an OPT record (RFC 6891) if the query has
+ * one.
+ */
 final class Responder {
     /** The longest datagram for a client without EDNS. */
     private static final int PLAIN_BYTES_MAX = 512;
@@ -22,8 +25,8 @@ final class Responder {
 
     private static final int OPT_BYTES = 11;
 
-    /** The operation and "recursion desired", which a response repeats. */
-    private static final int REPEATED_FLAGS = 0x7900;
+    /** The opcode and "recursion desired", which a response echoes. */
+    private static final int ECHOED_FLAGS = 0x7900;
 
     private static final int AUTHORITATIVE_FLAG = 0x400;
     private static final int TRUNCATED_FLAG = 0x200;
@@ -38,9 +41,9 @@ final class Responder {
     }
 
     /**
-     * Returns the response, or null if the message is no query.
+     * Returns the response, or null if the message is not a query.
      *
-     * @param bytesMax the longest message of a connection; 0 for a datagram, whose query states it
+     * @param bytesMax the size limit over TCP; 0 over UDP, where the query specifies it
      */
     @Nullable
     ByteBuf respond(ByteBuf message, int bytesMax, ByteBufAllocator buffers) {
@@ -101,7 +104,7 @@ final class Responder {
             additional++;
         }
         int flags = DnsRequest.RESPONSE_FLAG
-                | (request.flags() & REPEATED_FLAGS)
+                | (request.flags() & ECHOED_FLAGS)
                 | (reply.isAuthoritative() ? AUTHORITATIVE_FLAG : 0)
                 | (truncated ? TRUNCATED_FLAG : 0)
                 | (code & 0xF);

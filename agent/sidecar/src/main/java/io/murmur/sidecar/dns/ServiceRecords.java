@@ -12,36 +12,39 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The records of a service, made once for many questions. For one thread. */
+/** The DNS records of a service, built once and reused for many queries. Not thread-safe. */
 final class ServiceRecords {
-    /** More do not fit into the longest message. */
-    private static final int PLACES_MAX = 500;
+    /** More instances would not fit into the largest message. */
+    private static final int INSTANCES_MAX = 500;
 
-    /** Lists of records that are equally near, the nearest first. */
+    /** The records grouped by distance, nearest first. */
     private final List<List<Resource>> ranks = new ArrayList<>();
 
-    /** The addresses of the hosts that SRV names, so that nobody needs to ask for those. */
+    /** The addresses of the SRV targets. As additional records they save the client a query. */
     private final List<Resource> targets = new ArrayList<>();
 
-    /** @param found lists of healthy places that are equally near, the nearest first */
+    /** @param found the healthy instances grouped by distance, nearest first */
     ServiceRecords(List<List<Instance>> found) {
         Set<InetAddress> known = new HashSet<>();
-        int room = PLACES_MAX;
-        for (List<Instance> equals : found) {
-            List<Instance> places = new ArrayList<>(equals);
-            Collections.shuffle(places, ThreadLocalRandom.current()); // if some are left out, then not always the same
-            add(places.subList(0, Math.min(room, places.size())), known);
-            room = Math.max(0, room - places.size());
+        int remaining = INSTANCES_MAX;
+        for (List<Instance> equidistant : found) {
+            List<Instance> instances = new ArrayList<>(equidistant);
+            Collections.shuffle(instances, ThreadLocalRandom.current()); // varies which ones exceed the limit
+            add(instances.subList(0, Math.min(remaining, instances.size())), known);
+            remaining = Math.max(0, remaining - instances.size());
         }
     }
 
-    /** Clients use only the lowest priority that answers (RFC 2782). So equally near places need the same one to share the load. */
-    private void add(List<Instance> equals, Set<InetAddress> known) {
+    /**
+     * Clients use only the lowest reachable priority (RFC 2782), so equally near instances share one to spread the
+     * load.
+     */
+    private void add(List<Instance> equidistant, Set<InetAddress> known) {
         Set<Resource> rank = new LinkedHashSet<>();
-        for (Instance one : equals) {
-            InetAddress address = one.address();
+        for (Instance instance : equidistant) {
+            InetAddress address = instance.address();
             String target = SwarmNames.target(address);
-            rank.add(Resource.service(ranks.size() + 1, one.spec().port(), target));
+            rank.add(Resource.service(ranks.size() + 1, instance.spec().port(), target));
             if (known.add(address)) {
                 rank.add(Resource.address(Resource.ASKED, address));
                 targets.add(Resource.address(target, address));
@@ -50,7 +53,7 @@ final class ServiceRecords {
         ranks.add(List.copyOf(rank));
     }
 
-    /** Returns the records of a type, with those that are equally near in a new order. */
+    /** Returns the records of a type, shuffled within each distance. */
     DnsReply reply(DnsRecordType type) {
         List<Resource> answers = new ArrayList<>();
         for (List<Resource> rank : ranks) {

@@ -19,15 +19,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The names below {@code murmur.}, as the agent knows them now:
- *
+ * Resolves names in the zone {@code murmur.} from the agent's current view. Not thread-safe.
  * <ul>
- *   <li>{@code web.service.murmur.}: where a service is healthy, the nearest first; also {@code _web._tcp.service.murmur.};
- *   <li>{@code ada.member.murmur.}: the address of a live member, by its name or id;
- *   <li>{@code 7f000001.addr.murmur.}: an address by its digits, for the places that SRV names.
+ * <li>{@code web.service.murmur.} or {@code _web._tcp.service.murmur.}: a service's healthy instances, nearest first.
+ * <li>{@code ada.member.murmur.}: a live member, by name or id.
+ * <li>{@code 7f000001.addr.murmur.}: an address in hexadecimal, used as an SRV target.
  * </ul>
- *
- * <p>For one thread.
  */
 final class SwarmNames {
     static final String ZONE = "murmur.";
@@ -37,12 +34,12 @@ final class SwarmNames {
     private static final String ADDRESS = "addr." + ZONE;
     private static final String NAME_SERVER = "ns." + ZONE;
 
-    /** Names with others below them. A resolver that asks label by label gives up if one is denied (RFC 8020). */
+    /** Names with descendants. A resolver that queries label by label stops at the first NXDOMAIN (RFC 8020). */
     private static final Set<String> BRANCHES =
             Set.of(ZONE, SERVICE, "_tcp." + SERVICE, "_udp." + SERVICE, MEMBER, ADDRESS);
 
-    /** Latencies change the order of places without a change in the swarm, so records are made anew after this time. */
-    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Cached records expire because latency can reorder instances without any change in the catalogue. */
+    private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Search ANY = new Search(List.of(), true, false, 1);
 
@@ -50,11 +47,11 @@ final class SwarmNames {
     private final Services services;
     private final InetAddress server;
 
-    /** Only of services that exist, so questions cannot make it grow. */
-    private final Map<String, ServiceRecords> kept = new HashMap<>();
+    /** Holds only existing services, so queries cannot make it grow. */
+    private final Map<String, ServiceRecords> cache = new HashMap<>();
 
-    private long keptChanges;
-    private long keptNanos;
+    private long cachedChanges;
+    private long cachedAtNanos;
 
     SwarmNames(Node node, Services services, InetAddress server) {
         this.server = server;
@@ -62,10 +59,10 @@ final class SwarmNames {
         this.services = services;
     }
 
-    /** @param asked with a dot at its end, in any case */
-    DnsReply find(String asked, DnsRecordType type) {
-        DnsReply reply = lookUp(asked.toLowerCase(Locale.ROOT), type);
-        // Resolvers cache a denial, but try another server after a failure (RFC 2308).
+    /** @param name a fully qualified name, in any case */
+    DnsReply find(String name, DnsRecordType type) {
+        DnsReply reply = lookUp(name.toLowerCase(Locale.ROOT), type);
+        // Resolvers cache a negative response, but try another server after SERVFAIL (RFC 2308).
         return reply.isNegative() && !node.hasJoined() ? DnsReply.error(DnsResponseCode.SERVFAIL) : reply;
     }
 
@@ -95,7 +92,7 @@ final class SwarmNames {
         return type.equals(DnsRecordType.SOA) ? DnsReply.of(List.of(authority())) : DnsReply.NO_DATA;
     }
 
-    /** A member's name may contain dots, and then the names above it exist (RFC 8020). */
+    /** A member's name may contain dots, in which case its ancestors exist too (RFC 8020). */
     private DnsReply member(String head, DnsRecordType type) {
         List<InetAddress> found = members(head);
         boolean ancestor = found.isEmpty()
@@ -110,34 +107,34 @@ final class SwarmNames {
         return name.substring(0, name.length() - branch.length() - 1);
     }
 
-    /** Returns what goes with an answer that there is nothing. */
+    /** Returns the zone's SOA record, which accompanies negative responses. */
     Resource authority() {
         return Resource.authority(
                 ZONE, NAME_SERVER, (int) services.changes(), node.config().dns().ttlSeconds());
     }
 
     private DnsReply service(String head, DnsRecordType type) {
-        boolean inWords = head.startsWith("_") && (head.endsWith("._tcp") || head.endsWith("._udp"));
-        String service = inWords ? head.substring(1, head.length() - 5) : head;
-        forgetStale();
-        ServiceRecords records = kept.get(service);
+        boolean srvStyle = head.startsWith("_") && (head.endsWith("._tcp") || head.endsWith("._udp"));
+        String service = srvStyle ? head.substring(1, head.length() - 5) : head;
+        expireCache();
+        ServiceRecords records = cache.get(service);
         if (records == null) {
             if (services.find(service, ANY).isEmpty()) {
                 return DnsReply.NO_NAME;
             }
             records = new ServiceRecords(services.ranks(service));
-            kept.put(service, records);
+            cache.put(service, records);
         }
         return records.reply(type);
     }
 
-    private void forgetStale() {
+    private void expireCache() {
         long changes = services.changes();
         long now = System.nanoTime();
-        if (changes != keptChanges || now - keptNanos > KEPT_NANOS) {
-            kept.clear();
-            keptChanges = changes;
-            keptNanos = now;
+        if (changes != cachedChanges || now - cachedAtNanos > CACHE_NANOS) {
+            cache.clear();
+            cachedChanges = changes;
+            cachedAtNanos = now;
         }
     }
 

@@ -1,4 +1,4 @@
-/** Services and members as names of DNS. {@link io.murmur.sidecar.dns.DnsServer} answers at a loopback address. */
+/** The DNS interface to services and members. {@link io.murmur.sidecar.dns.DnsServer} listens on a loopback address. */
 @NullMarked
 package io.murmur.sidecar.dns;
 

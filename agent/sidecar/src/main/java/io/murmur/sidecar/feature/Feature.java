@@ -23,7 +23,7 @@ public interface Feature extends AutoCloseable {
     @Override
     default void close() {}
 
-    /** Returns a feature that runs a task on the first tick, and then once in so many seconds. */
+    /** Returns a feature that runs a task on the first tick and every {@code seconds} ticks after it. */
     static Feature every(int seconds, Runnable task) {
         return new Feature() {
             private long ticks;

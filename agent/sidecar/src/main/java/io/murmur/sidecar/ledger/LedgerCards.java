@@ -1,5 +1,7 @@
 package io.murmur.sidecar.ledger;
 
+import io.murmur.sidecar.publish.Liveness;
+import io.murmur.sidecar.publish.Publisher;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerSwarm;
 import io.murmur.protocol.roster.Member;
@@ -24,10 +26,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The swarm as the ledger sees it. Each agent of the ledger gossips a card, and the swarm's membership says whether it lives.
- *
+ * The swarm as the ledger sees it. Each ledger agent publishes a member record (its card); {@link Liveness} decides
+ * whether it is alive.
  * <pre>
- * entry   length of the agent's name 1 byte, the name, the card
+ * entry   name length (1 byte), agent name, member record
  * </pre>
  */
 final class LedgerCards implements LedgerSwarm {
@@ -37,7 +39,7 @@ final class LedgerCards implements LedgerSwarm {
     private final LedgerGossip gossip;
     private final Supplier<Keyring> keys;
     private final Consumer<LedgerEvent> events;
-    private CompletableFuture<?> writing = CompletableFuture.completedFuture(null);
+    private final Publisher publisher;
     private @Nullable Bytes own;
     private long writtenNanos;
 
@@ -46,37 +48,34 @@ final class LedgerCards implements LedgerSwarm {
         this.gossip = gossip;
         this.keys = keys;
         this.events = events;
+this.publisher = new Publisher(node);
     }
 
     @Override
     public synchronized void announce(Bytes card) {
         own = card;
-        if (writing.isDone()) {
-
-            writing = LedgerGossip.write(
-                    node, LedgerGossip.CARD, encode(node.self().name(), card), TREE_TTL);
-            writtenNanos = System.nanoTime();
-        }
+        writtenNanos = System.nanoTime();
+        var _ = publisher.republish(LedgerGossip.CARD, encode(node.self().name(), card), Publisher.ephemeral(node.config(), TREE_TTL));
     }
 
-    /** Renews the card in a tree, where its end tells other groups that this agent is gone. */
-    synchronized void look() {
+    /** Renews the member record. In a tree, its expiry is how other groups detect that this agent is dead. The TTL is so short that renewal follows the monotonic clock, which a wrong wall clock cannot delay. */
+ synchronized void tick() {
         if (own != null && node.config().hierarchical() && System.nanoTime() - writtenNanos > TREE_TTL.toNanos() / 3) {
             announce(own);
         }
     }
 
-    /** An agent that has lost its disk comes back with its old name and a new id. So the newest live card of a name counts. */
+    /** An agent that lost its disk returns with its old name and a new id, so the newest live record of a name wins. */
     @Override
     public List<LedgerSwarm.Announced> agents() {
         View view = node.view();
         List<Entry> cards = gossip.entries(view, LedgerGossip.CARD);
         cards.removeIf(
-                card -> card.owner() == node.self().id() && !view.isShown(card)); // so that it is announced again
-        cards.sort(Comparator.comparing((Entry card) -> lives(view, card)).thenComparingLong(Entry::version));
+                card -> card.owner() == node.self().id() && !view.isShown(card)); // makes the ledger announce it again
+        cards.sort(Comparator.comparing((Entry card) -> isAlive(view, card)).thenComparingLong(Entry::version));
         Map<String, LedgerSwarm.Announced> byName = new TreeMap<>();
         for (Entry card : cards) {
-            decode(card.value(), lives(view, card)).ifPresent(agent -> byName.put(agent.name(), agent));
+            decode(card.value(), isAlive(view, card)).ifPresent(agent -> byName.put(agent.name(), agent));
         }
         return List.copyOf(byName.values());
     }
@@ -91,18 +90,16 @@ final class LedgerCards implements LedgerSwarm {
     }
 
     static Optional<LedgerSwarm.Announced> decode(byte[] value, boolean alive) {
-        int begin = value.length == 0 ? 1 : 1 + Byte.toUnsignedInt(value[0]);
-        if (begin >= value.length) {
+        int start = value.length == 0 ? 1 : 1 + Byte.toUnsignedInt(value[0]);
+        if (start >= value.length) {
             return Optional.empty();
         }
-        String name = new String(value, 1, begin - 1, StandardCharsets.UTF_8);
-        return Optional.of(new LedgerSwarm.Announced(name, alive, Bytes.copyOf(value, begin, value.length - begin)));
+        String name = new String(value, 1, start - 1, StandardCharsets.UTF_8);
+        return Optional.of(new LedgerSwarm.Announced(name, alive, Bytes.copyOf(value, start, value.length - start)));
     }
 
-    private boolean lives(View view, Entry card) {
-        Member owner = view.roster().find(card.owner());
-        Status status = owner == null ? Status.LEFT : owner.status();
-        return status.live() || (status == Status.LEFT && node.config().hierarchical() && view.isShown(card));
+    private boolean isAlive(View view, Entry card) {
+        return Liveness.isAlive(Liveness.status(view.roster(), card.owner()), node.config().hierarchical(), view.isShown(card));
     }
 
     @Override

@@ -32,12 +32,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** An agent's part in the ledger, connected to its gossip, health, log and telemetry. */
+/** Runs this agent's ledger node and connects it to gossip, health, logging and telemetry. */
 public final class LedgerHost implements AutoCloseable {
     private static final Logger LOG = System.getLogger(LedgerHost.class.getName());
 
-    /** Ratis waits for a state machine or a disk that hangs, and the rest of the agent must still be saved. */
-    private static final Duration CLOSE_WAIT = Duration.ofSeconds(20);
+    /** Ratis waits indefinitely for a hung disk or state machine, and the agent must still save its own state. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
 
     private final Node node;
     private final LedgerGossip gossip;
@@ -49,12 +49,12 @@ public final class LedgerHost implements AutoCloseable {
     private Set<LedgerTrouble.Cause> causes = Set.of();
 
     /**
-     * Starts to take part.
+     * Starts the ledger node.
      *
-     * @param gossip watches the agent since its start
-     * @param keys the swarm's keys at each moment
-     * @param signals null if the agent has no telemetry
-     * @throws IllegalArgumentException if the address, the folder or a jar cannot be used
+     * @param gossip must have observed the agent since it started
+     * @param keys supplies the swarm's current keyring
+     * @param signals null if telemetry is disabled
+     * @throws IllegalArgumentException if the address, the directory or a jar cannot be used
      */
     public LedgerHost(Node node, LedgerGossip gossip, Supplier<Keyring> keys, @Nullable LedgerSignals signals) {
         this.node = node;
@@ -63,7 +63,7 @@ public final class LedgerHost implements AutoCloseable {
         this.roots = new LedgerRoots(node, gossip);
         this.cards = new LedgerCards(node, gossip, keys, this::observe);
         LedgerLines.follow(node.config().log());
-        node.view().state().forEach(Scope.SWARM, gossip::learn);
+        gossip.index().restore(node.view().state());
         try {
             this.member = LedgerNode.start(
                     settings(node),
@@ -78,49 +78,49 @@ public final class LedgerHost implements AutoCloseable {
 
     private static LedgerSettings settings(Node node) throws UnknownHostException {
         Config config = node.config();
-        LedgerConfig knobs = config.ledger();
-        InetSocketAddress bind = HostPort.parse(knobs.bind()).resolve();
-        InetSocketAddress reached = bind.getAddress().isAnyLocalAddress()
+        LedgerConfig ledger = config.ledger();
+        InetSocketAddress bind = HostPort.parse(ledger.bind()).resolve();
+        InetSocketAddress reachable = bind.getAddress().isAnyLocalAddress()
                 ? Addresses.socket(node.self().address())
                 : bind;
-        String host = knobs.advertise().isEmpty() ? reached.getAddress().getHostAddress() : knobs.advertise();
+        String host = ledger.advertise().isEmpty() ? reachable.getAddress().getHostAddress() : ledger.advertise();
         return new LedgerSettings(
                 node.self().name(),
                 config.agent().zone(),
                 bind,
                 HostPort.parse(host, bind.getPort()).toString(),
                 Path.of(config.store().dataDir(), "ledger"),
-                knobs.durable(),
+                ledger.durable(),
                 new LedgerSettings.Layout(
-                        knobs.founders(),
-                        knobs.shards(),
-                        knobs.replicas(),
-                        knobs.shardSize().bytes()),
+                        ledger.founders(),
+                        ledger.shards(),
+                        ledger.replicas(),
+                        ledger.shardSize().bytes()),
                 new LedgerSettings.Pacing(
-                        Duration.ofNanos(knobs.electionTimeout().nanos()),
-                        Duration.ofNanos(knobs.deadline().nanos()),
-                        Duration.ofNanos(knobs.replaceAfter().nanos()),
-                        knobs.snapshotEntries(),
+                        Duration.ofNanos(ledger.electionTimeout().nanos()),
+                        Duration.ofNanos(ledger.deadline().nanos()),
+                        Duration.ofNanos(ledger.replaceAfter().nanos()),
+                        ledger.snapshotEntries(),
                         Duration.ofNanos(config.store().eraseAfter().nanos())));
     }
 
     private void observe(LedgerEvent event) {
         LedgerLines.log(event);
         if (event instanceof LedgerEvent.Rooted(LedgerRoot root)) {
-            roots.take(root);
+            roots.onRoot(root);
         }
         if (signals != null) {
             LedgerTelemetry.record(event, signals);
         }
     }
 
-    /** Returns the ledger. Its requests belong to the trace of this thread, if that is recorded. */
+    /** Returns the ledger. Its requests join the current thread's trace, if that is sampled. */
     public Ledger ledger() {
         String traceparent = signals == null ? "" : signals.traceparent();
         return traceparent.isEmpty() ? member.ledger() : member.ledger().traced(traceparent);
     }
 
-    /** Asks the replicas of all shards for their state, and waits for them. */
+    /** Queries the replicas of every shard for their status. Blocks. */
     public LedgerStatus inspect() {
         return member.inspect();
     }
@@ -133,26 +133,28 @@ public final class LedgerHost implements AutoCloseable {
         return roots;
     }
 
-    /** Notes a request that has ended. The error is empty if it was answered. */
+    /** Records a finished request. {@code error} is empty on success. */
     public void requested(long nanos, String error) {
         if (signals != null) {
             signals.requested(nanos, error);
         }
     }
 
-    /** Tells the swarm and the agent's health what has changed. To be called every second, by one thread. */
+    /**
+     * Publishes the member record and shard roots, and updates the agent's health. One thread calls it every second.
+     */
     public void look() {
         LedgerLines.follow(node.config().log());
-        gossip.sweep(node.view());
-        cards.look();
-        roots.look();
+        gossip.index().sweep(() -> node.view().state());
+        cards.tick();
+        roots.publishPending();
         report(member.ledger().status().troubles());
     }
 
-    /** The agent logs only the beginning of its trouble with the ledger, so a further cause gets its line here. */
+    /** The agent logs only the start of the ledger trouble, so each further cause is logged here. */
     private void report(List<LedgerTrouble> troubles) {
         if (troubles.isEmpty()) {
-            node.troubles().end(Trouble.LEDGER, "the ledger is well");
+            node.troubles().end(Trouble.LEDGER, "the ledger has recovered");
         } else {
             node.troubles()
                     .begin(
@@ -175,12 +177,12 @@ public final class LedgerHost implements AutoCloseable {
         boolean stopped = CompletableFuture.runAsync(
                         member::close, Thread.ofPlatform().daemon()::start)
                 .thenApply(_ -> true)
-                .completeOnTimeout(false, CLOSE_WAIT.toSeconds(), TimeUnit.SECONDS)
+                .completeOnTimeout(false, CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
         if (!stopped) {
             LOG.log(
                     Logger.Level.ERROR,
-                    "the agent ends without waiting for its ledger; a disk or a state machine may hang");
+                    "the agent stops without waiting for its ledger; a disk or a state machine may be hung");
         }
     }
 }

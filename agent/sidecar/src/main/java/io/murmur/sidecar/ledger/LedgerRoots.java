@@ -1,5 +1,7 @@
 package io.murmur.sidecar.ledger;
 
+import io.murmur.protocol.ending.Lifetime;
+import io.murmur.sidecar.publish.Publisher;
 import io.murmur.ledger.api.LedgerRoot;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Entry;
@@ -18,27 +20,31 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the roots of shards in the gossiped state. An agent has one entry for each shard that it has led, and one for its last
- * proof, however many batches there are.
+ * Publishes shard roots in the gossiped state. An agent has one entry for each shard that it has led and one for its
+ * latest proof, regardless of the number of batches. The entries are not renewed.
  */
 public final class LedgerRoots {
     private static final Duration TREE_TTL = Duration.ofDays(1);
-    private static final long PATIENCE_SECONDS = 2;
+    private static final long TIMEOUT_SECONDS = 2;
 
     private final Node node;
     private final LedgerGossip gossip;
-    private final Map<Integer, LedgerRoot> untold = new ConcurrentHashMap<>();
+private final Publisher publisher;
+private final Lifetime lifetime;
+    private final Map<Integer, LedgerRoot> pending = new ConcurrentHashMap<>();
     private final ReentrantLock proving = new ReentrantLock(true);
 
-    /** An entry with a root, and a state that holds the entry. */
+    /** An entry that contains a root, and a state that contains the entry. */
     public record Anchor(State state, Entry entry) {}
 
     LedgerRoots(Node node, LedgerGossip gossip) {
         this.node = node;
         this.gossip = gossip;
+this.publisher = new Publisher(node);
+this.lifetime = Publisher.ephemeral(node.config(), TREE_TTL);
     }
 
-    /** Returns the value of the entry that tells a root. Verifiers compare it byte for byte. */
+    /** Returns the value of the entry for a root. Verifiers compare it byte for byte. */
     static Bytes note(LedgerRoot root) {
         String text = "ledger " + root.ledger() + " shard " + root.shard() + " of " + root.shards() + " position "
                 + root.position() + (root.write() == 0 ? "" : " write " + root.write()) + " root "
@@ -46,24 +52,24 @@ public final class LedgerRoots {
         return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Takes the newest root of a shard that is led here. */
-    void take(LedgerRoot root) {
-        untold.put(root.shard(), root);
+    /** Queues the newest root of a shard that this agent leads. */
+    void onRoot(LedgerRoot root) {
+        pending.put(root.shard(), root);
     }
 
-    /** Writes the newest roots. A refused one stays for the next look. */
-    void look() {
-        untold.forEach((shard, root) -> {
-            var _ = LedgerGossip.write(node, LedgerGossip.ROOT + shard, note(root), TREE_TTL)
+    /** Writes the queued roots. A rejected write is retried on the next call. */
+    void publishPending() {
+        pending.forEach((shard, root) -> {
+            var _ = publisher.writeOnce( LedgerGossip.ROOT + shard, note(root), lifetime)
                     .thenAccept(outcome -> {
                         if (outcome instanceof Outcome.Written) {
-                            untold.remove(shard, root);
+                            pending.remove(shard, root);
                         }
                     });
         });
     }
 
-    /** Finds a root in the gossiped state, and writes it there if need be. Returns null if the agent cannot write now. Blocks. */
+    /** Finds a root in the gossiped state, writing it if necessary. Returns null if the agent cannot write. Blocks. */
     public @Nullable Anchor anchor(LedgerRoot root) {
         Bytes note = note(root);
         Anchor known = find(note);
@@ -77,13 +83,13 @@ public final class LedgerRoots {
         }
     }
 
-    /** All proofs share one key, so each must find its entry before the next one writes. */
+    /** All proofs share one key, so each must read its entry back before the next overwrites it. */
     private @Nullable Anchor write(Bytes note) throws InterruptedException, ExecutionException, TimeoutException {
-        if (!proving.tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!proving.tryLock(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             return null;
         }
         try {
-            LedgerGossip.write(node, LedgerGossip.PROVED, note, TREE_TTL).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            publisher.writeOnce( LedgerGossip.PROVED, note, lifetime).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return find(note);
         } finally {
             proving.unlock();

@@ -45,86 +45,110 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The features of one agent. A new feature is added in {@link #start}. */
+/** The features of one agent. To add a feature, add a line to {@link #start}. */
 final class Features {
     private static final int LOAD_REPORT_SECONDS = 10;
 
-    /** In starting order. */
+    /** In starting order, which is also the order of ticks and routes. */
     private final List<Feature> all = new ArrayList<>();
 
+    // Observers exist before the agent starts, so that they miss no event.
+    private final KeyEntries keyEntries = new KeyEntries();
+    private final Catalogue catalogue = new Catalogue();
+    private final Handlers handlers = new Handlers();
     private final Feed feed;
     private final IsolationWatch isolation;
     private final MemoryTrouble memory;
-    private final KeyEntries keyEntries = new KeyEntries();
-    private final Catalogue catalogue = new Catalogue();
-    private final Handlers handlers;
     private final @Nullable LedgerGossip ledgerGossip;
 
-    /** What the command line and tests use of the started features. */
+    /** The started features that the command line and tests call directly. */
     record Handles(
             Operations operations,
             Services services,
             @Nullable DnsServer dns,
             @Nullable LedgerHost ledger) {}
 
-    /** Adds the features' observers to those of an agent that has not started yet, so that they miss no event. */
-    Features(Config config, HeapShares heap, Troubles troubles, Handlers handlers, List<Observer> observers) {
-        this.feed = new Feed(new SecureRandom().nextLong(), config.api().watchHistory(), heap.historyBytes());
-        this.isolation = new IsolationWatch(config.agent().join(), troubles, System::nanoTime);
-        this.memory = new MemoryTrouble(heap, troubles);
-        this.handlers = handlers;
-        observers.addAll(List.of(feed, isolation, memory, keyEntries, catalogue, handlers));
-        this.ledgerGossip = config.ledger().enabled() ? LedgerGossip.among(observers) : null;
+    Features(Config config, HeapShares heap, Troubles troubles) {
+        feed = new Feed(new SecureRandom().nextLong(), config.api().watchHistory(), heap.historyBytes());
+        isolation = new IsolationWatch(config.agent().join(), troubles, System::nanoTime);
+        memory = new MemoryTrouble(heap, troubles);
+        ledgerGossip = config.ledger().enabled() ? new LedgerGossip() : null;
     }
 
-    /** Starts the features. If one fails, {@link #all} holds those that must be closed. */
+    /** Returns the observers to start the agent with. */
+    List<Observer> observers() {
+        List<Observer> observers = new ArrayList<>(List.of(feed, isolation, memory, keyEntries, catalogue, handlers));
+if (ledgerGossip != null) {
+observers.add(ledgerGossip);
+}
+return observers;
+    }
+
+    /** Starts the features. If one fails, {@link #all} returns those that must be closed. */
     Handles start(
             Node node,
             Store store,
             Keyring keyring,
             ConfigSource source,
             String version,
-            @Nullable AgentTelemetry signals)
+            @Nullable AgentTelemetry telemetry)
             throws UnknownHostException, InterruptedException {
-        Config config = node.config();
         Entries entries = new Entries(node);
         RequestKeys keys = new RequestKeys(node);
         Counts counts = new Counts(node, entries);
         Operations operations = Operations.of(node, keyring, source, keyEntries, Preflight::check);
+
         Services services = add(new Services(node, catalogue));
-        DnsServer dns = config.dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
         TagRule tags = new TagRule(services);
+        DnsServer dns = node.config().dns().bind().isEmpty() ? null : add(new DnsServer(node, services));
         add(new EntryRoutes(node, entries, keys));
         Watches watches = add(new Watches(node, feed, keys));
         add(new SwarmRoutes(node, counts, keys, services));
         add(DecisionRoutes.of(node, entries));
-        LedgerHost ledger = ledgerGossip == null
-                ? null
-                : new LedgerHost(
-                        node,
-                        ledgerGossip,
-                        operations.keys()::ring,
-                        signals == null ? null : signals.ledger(config.telemetry()));
+        LedgerHost ledger = startLedger(node, operations, telemetry);
         add(new LedgerRoutes(node, ledger));
         add(EventRoutes.of(node, entries, counts, watches, tags));
         add(new ChoiceRoutes(node, tags));
         add(new ServiceRoutes(node, services, entries));
         add(new TagRoutes(services, entries));
         add(new OperationRoutes(node, operations, version));
+        add(operations.keys());
         add(Feature.every(1, () -> isolation.look(node.config().agent().join())));
         add(Feature.every(1, () -> memory.look(node.view())));
-        add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::look));
-        if (!config.security().authority().isEmpty()) {
-            add(new OwnCredentials(node, store, signals == null ? _ -> {} : signals::passport));
-            QuorumTrouble quorum = new QuorumTrouble(node.troubles());
-            add(Feature.every(1, () -> quorum.look(node.view(), node.decisions().view(), System.currentTimeMillis())));
-        }
-        if (signals != null) {
-            signals.serves(services, handlers, dns);
+        add(Feature.every(LOAD_REPORT_SECONDS, new LoadReport(node)::publish));
+        startVoting(node, store, telemetry);
+
+        if (telemetry != null) {
+            telemetry.serves(services, handlers, dns);
         }
         handlers.begin(node, tags.inbox(node));
-        services.tick();
+        services.tick(); // registers the configured services and tags before the API serves
         return new Handles(operations, services, dns, ledger);
+    }
+
+    private @Nullable LedgerHost startLedger(Node node, Operations operations, @Nullable AgentTelemetry telemetry) {
+        if (ledgerGossip == null) {
+            return null;
+        }
+        return new LedgerHost(
+                node,
+                ledgerGossip,
+                operations.keys()::ring,
+                telemetry == null ? null : telemetry.ledger(node.config().telemetry()));
+    }
+
+    private void startVoting(Node node, Store store, @Nullable AgentTelemetry telemetry) {
+        if (node.config().security().authority().isEmpty()) {
+            return;
+        }
+        add(new OwnCredentials(node, store, telemetry == null ? _ -> {} : telemetry::passport));
+        QuorumTrouble quorum = new QuorumTrouble(node.troubles());
+        add(Feature.every(1, () -> quorum.look(node.view(), node.decisions().view(), System.currentTimeMillis())));
+    }
+
+    /** Returns the event handlers, which close after the agent rather than with the features. */
+    Handlers handlers() {
+        return handlers;
     }
 
     <F extends Feature> F add(F feature) {

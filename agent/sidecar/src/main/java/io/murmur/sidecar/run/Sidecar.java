@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sidecar implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Sidecar.class.getName());
 
-    /** The interval at which changed token and certificate files are noticed. */
+    /** How often token and certificate files are checked for changes. */
     private static final int ACCESS_FILES_SECONDS = 5;
 
     private final Node node;
@@ -63,11 +63,11 @@ public final class Sidecar implements AutoCloseable {
     }
 
     /**
-     * Starts an agent whose configuration never changes.
+     * Starts an agent with a fixed configuration.
      *
-     * @param version what the API says this is
+     * @param version the version that the API reports
      * @throws StoreException if the data directory cannot be used
-     * @throws IllegalArgumentException if this machine cannot do what the configuration asks for
+     * @throws IllegalArgumentException if the configuration cannot work on this host
      */
     public static Sidecar start(Config config, Keyring keyring, String version, List<Observer> observers)
             throws StoreException, UnknownHostException, InterruptedException {
@@ -75,12 +75,12 @@ public final class Sidecar implements AutoCloseable {
     }
 
     /**
-     * Starts an agent. When this returns, the agent looks for its swarm and the API answers.
+     * Starts an agent. On return, the API is serving and the agent has started to join its swarm.
      *
-     * @param source where the configuration and the keys come from, to read them again
-     * @param version what the API says this is
+     * @param source supplies the configuration and keys on a reload
+     * @param version the version that the API reports
      * @throws StoreException if the data directory cannot be used
-     * @throws IllegalArgumentException if this machine cannot do what the configuration asks for
+     * @throws IllegalArgumentException if the configuration cannot work on this host
      */
     public static Sidecar start(
             Config config, Keyring keyring, ConfigSource source, String version, List<Observer> observers)
@@ -90,34 +90,34 @@ public final class Sidecar implements AutoCloseable {
         HeapShares heap = heap(config);
         Store store = open(config, heap, troubles);
         EventLoopGroup loop = EventLoops.of(config.transport().sockets(), 1, "murmur-agent");
-        Handlers handlers = new Handlers();
-        List<Observer> all = new ArrayList<>(observers);
-        Features features = new Features(config, heap, troubles, handlers, all);
-        AgentTelemetry signals = null;
+        Features features = new Features(config, heap, troubles);
+List<Observer> all = new ArrayList<>(observers);
+all.addAll(features.observers());
+        AgentTelemetry telemetry = null;
         Node node = null;
         Sidecar sidecar = null;
         try {
             if (config.telemetry().told()) {
-                signals = new AgentTelemetry(config, store.owner().id(), version, troubles);
-                all.add(signals);
+                telemetry = new AgentTelemetry(config, store.owner().id(), version, troubles);
+                all.add(telemetry);
             }
             node = Node.start(config, keyring, store, loop.next(), all, troubles);
-            Features.Handles handles = features.start(node, store, keyring, source, version, signals);
+            Features.Handles handles = features.start(node, store, keyring, source, version, telemetry);
             Servers servers = Servers.start(
                     node,
                     features.routes(),
                     new Health(node).routes(false),
-                    signals == null ? null : signals.requests());
-            if (signals != null) {
-                signals.begin(node);
+                    telemetry == null ? null : telemetry.requests());
+            if (telemetry != null) {
+                telemetry.begin(node);
             }
             sidecar = new Sidecar(
-                    node, features, handles, servers, new Resources(features, node::close, handlers, signals, loop));
+                    node, features, handles, servers, new Resources(features, node::close, telemetry, loop));
             return sidecar;
         } finally {
-            // Netty throws a BindException although no signature declares it
+            // finally rather than catch: Netty throws BindException without declaring it
             if (sidecar == null) {
-                new Resources(features, node == null ? store::close : node::close, handlers, signals, loop).close();
+                new Resources(features, node == null ? store::close : node::close, telemetry, loop).close();
             }
         }
     }
@@ -125,7 +125,7 @@ public final class Sidecar implements AutoCloseable {
     private static HeapShares heap(Config config) {
         HeapShares heap = HeapShares.of(config);
         if (heap.isShort(config)) {
-            LOG.log(Logger.Level.INFO, "the configured limits do not all hold: " + heap);
+            LOG.log(Logger.Level.INFO, "the heap is too small for the configured limits: " + heap);
         }
         return heap;
     }
@@ -180,7 +180,7 @@ public final class Sidecar implements AutoCloseable {
         return handles.dns();
     }
 
-    /** Returns the agent's part in the ledger, or null if it has none. */
+    /** Returns the agent's ledger node, or null if the ledger is disabled. */
     public @Nullable LedgerHost ledger() {
         return handles.ledger();
     }
@@ -209,18 +209,18 @@ public final class Sidecar implements AutoCloseable {
     private record Resources(
             Features features,
             Runnable agent,
-            Handlers handlers,
-            @Nullable AgentTelemetry signals,
+            
+            @Nullable AgentTelemetry telemetry,
             EventLoopGroup loop) {
         void close() {
             for (Feature feature : features.all().reversed()) {
                 guarded(feature::close, "a feature did not stop cleanly");
             }
             guarded(agent, "the agent did not stop cleanly");
-            // after the agent is saved, because these wait for commands and for the network
-            guarded(handlers::close, "the handlers did not stop cleanly");
-            if (signals != null) {
-                guarded(signals::close, "telemetry did not stop cleanly");
+            // these wait for child processes and the network, so the agent is saved first
+            guarded(features.handlers()::close, "the handlers did not stop cleanly");
+            if (telemetry != null) {
+                guarded(telemetry::close, "telemetry did not stop cleanly");
             }
             loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
         }

@@ -8,14 +8,14 @@ import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of each agent, by its id. A choice reads those of all members, and mostly waits for memory. So ids are not boxed, and
- * agents with equal values share one object. For one thread at a time.
+ * Maps agent ids to values. Choosing agents reads a value for every member and is memory-bound, so ids are unboxed and
+ * equal values are interned. Not thread-safe.
  */
 final class AgentIndex<V> {
     private final LongObjectMap<V> values = new LongObjectHashMap<>();
     private final Map<V, WeakReference<V>> shared = new WeakHashMap<>();
 
-    /** Returns the one object for all values that equal this one. */
+    /** Returns the canonical instance of a value. */
     @Nullable
     V share(@Nullable V value) {
         V known = value == null

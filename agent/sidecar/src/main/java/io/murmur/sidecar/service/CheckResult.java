@@ -1,9 +1,9 @@
 package io.murmur.sidecar.service;
 
 /**
- * What a check found.
+ * The result of a health check.
  *
- * @param reason why the service is not healthy, in a few words; empty if it is
+ * @param reason why the service is unhealthy, in a few words; empty if it is healthy
  */
 public record CheckResult(boolean healthy, String reason) {
     static final CheckResult HEALTHY = new CheckResult(true, "");

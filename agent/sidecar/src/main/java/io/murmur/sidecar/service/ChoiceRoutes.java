@@ -33,30 +33,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Answers requests to choose agents for a task. */
+/** The route that chooses agents for a task. */
 public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
     private static final Parameter COUNT =
-            new Parameter("count", false, "How many agents.", new Range(1, ChoiceWish.COUNT_MAX), "1");
+            new Parameter("count", false, "The number of agents to choose.", new Range(1, ChoiceWish.COUNT_MAX), "1");
     private static final Parameter BY = Parameter.query(
             "by",
-            "What makes an agent better: `load`, `latency` or both with a comma between, each with its weight, such as"
-                    + " `load:3,latency`. Without it all are equally good.");
+            "The ranking criteria: `load`, `latency` or both, comma-separated and optionally weighted, such as"
+                    + " `load:3,latency`. By default all agents rank equally.");
     private static final Parameter SPREAD = new Parameter(
             "spread",
             false,
-            "With `zone` the agents are as far from each other as can be.",
+            "`zone` spreads the chosen agents across zones as widely as possible.",
             new Choice("none", "zone"),
             "none");
     private static final Parameter TASK = Parameter.query(
             "task",
-            "The name of the task. It decides between agents that are equally good, for each task in another way.");
+            "The name of the task. It breaks ties between agents, differently for each task.");
 
     private static final Pattern WEIGHTED = Pattern.compile("(load|latency)(?::(\\d{1,3}))?");
 
     @Override
     public List<Route> routes() {
         return List.of(Route.get("/v1/choose", this::choose)
-                .does("Chooses agents for a task. All agents with the same state and members choose the same.")
+                .does("Chooses agents for a task. All agents with the same state and members make the same choice.")
                 .takes(COUNT, BY, SPREAD, TASK, TagRoutes.ZONE, TagRoutes.WHERE)
                 .tells(ChosenAgentsDocument.class));
     }
@@ -64,8 +64,8 @@ public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
     private ApiResponse choose(ApiRequest request) throws ApiException {
         Map<Criterion, Integer> weights = weights(request.text(BY));
         String task = request.text(TASK);
-        boolean apart = request.choice(SPREAD).equals("zone");
-        ChoiceWish wish = new ChoiceWish(request.number(COUNT), weights, apart, task == null ? "" : task);
+        boolean spread = request.choice(SPREAD).equals("zone");
+        ChoiceWish wish = new ChoiceWish(request.number(COUNT), weights, spread, task == null ? "" : task);
         Audience audience = TagRoutes.audience(request);
         View view = node.view();
         List<Member> members =
@@ -83,17 +83,17 @@ public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
         List<ScoreDocument> why = new ArrayList<>();
         agent.scores(wish)
                 .forEach((criterion, score) ->
-                        why.add(new ScoreDocument(criterion.name().toLowerCase(Locale.ROOT), share(score))));
+                        why.add(new ScoreDocument(criterion.name().toLowerCase(Locale.ROOT), fraction(score))));
         return new ChosenDocument(
                 Documents.hex(member.id()),
                 member.name(),
                 member.zone().label(),
                 Addresses.text(member.address()),
-                share(agent.score()),
+                fraction(agent.score()),
                 why);
     }
 
-    private static double share(int score) {
+    private static double fraction(int score) {
         return (double) score / Criterion.BEST;
     }
 

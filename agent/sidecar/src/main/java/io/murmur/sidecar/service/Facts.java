@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of an entry in which an agent says something about itself: a JSON object of single values, and of tags. Later
- * releases may say more, which is skipped.
+ * The value of a service, tags or dead-member entry: a JSON object of scalar fields and tags. Unknown structures are
+ * skipped, so later releases can add them.
  */
 record Facts(Map<String, String> values, Tags tags) {
     private static final JsonFactory JSON = new JsonFactory();
@@ -36,12 +36,12 @@ record Facts(Map<String, String> values, Tags tags) {
             }
             json.writeEndObject();
         } catch (IOException e) {
-            throw new IllegalStateException("memory can be written", e);
+            throw new IllegalStateException("writing to memory failed", e);
         }
         return Bytes.of(out.toByteArray());
     }
 
-    /** Reads what an agent wrote. Returns null for anything else, since others may write what they want. */
+    /** Decodes a value, or returns null if it is malformed. Other agents' entries are untrusted input. */
     static @Nullable Facts read(byte[] bytes) {
         try (JsonParser json = JSON.createParser(bytes)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
@@ -53,7 +53,7 @@ record Facts(Map<String, String> values, Tags tags) {
                 String name = json.currentName();
                 JsonToken value = json.nextToken();
                 if (value == JsonToken.START_OBJECT && name.equals(TAGS)) {
-                    readTexts(json, tags);
+                    readStrings(json, tags);
                 } else if (value.isScalarValue()) {
                     values.put(name, json.getText());
                 } else {
@@ -66,7 +66,7 @@ record Facts(Map<String, String> values, Tags tags) {
         }
     }
 
-    private static void readTexts(JsonParser json, Map<String, String> into) throws IOException {
+    private static void readStrings(JsonParser json, Map<String, String> into) throws IOException {
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String name = json.currentName();
             if (json.nextToken().isScalarValue()) {
@@ -77,7 +77,7 @@ record Facts(Map<String, String> values, Tags tags) {
         }
     }
 
-    /** Returns a value, or an empty text where there is none. */
+    /** Returns a field, or the empty string if it is absent. */
     String value(String name) {
         return values.getOrDefault(name, "");
     }

@@ -18,14 +18,14 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Checks the health of a service once. */
+/** Runs one health check of a service. */
 final class HealthProbe {
     private HealthProbe() {}
 
-    /** Runs a check on a thread of its own, and ends it when its time is over. */
+    /** Runs the check on its own thread, and interrupts it on timeout. */
     static CheckResult run(ServiceSpec service) throws InterruptedException {
         CheckSpec check = service.check();
-        FutureTask<CheckResult> task = new FutureTask<>(() -> verdict(service));
+        FutureTask<CheckResult> task = new FutureTask<>(() -> probe(service));
         Thread.ofVirtual().name("murmur-check").start(task);
         try {
             return task.get(check.limit().nanos(), TimeUnit.NANOSECONDS);
@@ -35,7 +35,7 @@ final class HealthProbe {
             Throwable cause = e.getCause();
             return CheckResult.no(reason(cause == null ? e : cause));
         } finally {
-            task.cancel(true); // closes what it has open
+            task.cancel(true); // the interrupt closes the check's socket or kills its process
         }
     }
 
@@ -44,7 +44,7 @@ final class HealthProbe {
         return message.substring(0, Math.min(message.length(), 100));
     }
 
-    private static CheckResult verdict(ServiceSpec service) throws IOException, InterruptedException {
+    private static CheckResult probe(ServiceSpec service) throws IOException, InterruptedException {
         CheckSpec check = service.check();
         if (!check.http().isEmpty()) {
             return http(check);
@@ -55,7 +55,7 @@ final class HealthProbe {
         return check.command().isEmpty() ? CheckResult.HEALTHY : command(service);
     }
 
-    /** Follows no redirection, which could lead to another machine, and uses no proxy. */
+    /** Ignores proxies and redirects, which could lead to another host. */
     private static CheckResult http(CheckSpec check) throws IOException {
         URI address = URI.create(check.http());
         if ("https".equalsIgnoreCase(address.getScheme())) {
@@ -79,15 +79,15 @@ final class HealthProbe {
     }
 
     private static CheckResult tcp(CheckSpec check) throws IOException {
-        HostPort place = HostPort.parse(check.tcp());
+        HostPort address = HostPort.parse(check.tcp());
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(place.host(), place.port()), (int)
+            socket.connect(new InetSocketAddress(address.host(), address.port()), (int)
                     Math.max(1, check.limit().nanos() / 1_000_000));
             return CheckResult.HEALTHY;
         }
     }
 
-    /** Starts the program itself, without a shell, so nothing that is said of a service can become a command. */
+    /** Runs the program without a shell, so that no service field can inject a command. */
     private static CheckResult command(ServiceSpec service) throws IOException, InterruptedException {
         Map<String, String> environment = ChildProcess.environment();
         // the agent's own settings may hold keys and tokens
@@ -97,7 +97,7 @@ final class HealthProbe {
         environment.put("MURMUR_PORT", Integer.toString(service.port()));
         ChildProcess process = ChildProcess.start(service.check().command(), environment, ChildProcess.Streams.DISCARD);
         try {
-            process.awaitExit(Long.MAX_VALUE); // the caller interrupts a check that is late
+            process.awaitExit(Long.MAX_VALUE); // the caller interrupts this on timeout
             return process.exitCode() == 0
                     ? CheckResult.HEALTHY
                     : CheckResult.no("ends with code " + process.exitCode());

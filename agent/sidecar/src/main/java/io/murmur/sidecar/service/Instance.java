@@ -13,15 +13,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service at one agent, as that agent tells the swarm.
+ * One instance of a service, as its agent publishes it.
  *
- * @param owner the id of the agent
- * @param agent its name
- * @param zone where it is
- * @param spec the service, with its address
- * @param kept whether the agent goes on with it after a restart, though no file names it
- * @param health what the last check found
- * @param version of the entry that tells it; 0 before it is told
+ * @param owner the agent's id
+ * @param agent the agent's name
+ * @param zone the agent's zone
+ * @param spec the service, with its address filled in
+ * @param kept whether it was registered through the API, so that the agent restores it from this entry after a restart
+ * @param health the result of the last check
+ * @param version the version of the entry; 0 before it is published
  */
 public record Instance(
         long owner, String agent, Zone zone, ServiceSpec spec, boolean kept, CheckResult health, long version) {
@@ -35,7 +35,7 @@ public record Instance(
         return health.healthy();
     }
 
-    /** Returns the value of the entry that says this. */
+    /** Returns the value of the instance's entry. */
     Bytes encode() {
         CheckSpec check = spec.check();
         Map<String, String> values = new TreeMap<>();
@@ -52,7 +52,7 @@ public record Instance(
             values.put("ttl", check.ttl().toString());
         }
         if (!check.command().isEmpty()) {
-            values.put(COMMAND, "yes"); // what it runs is nobody else's business
+            values.put(COMMAND, "yes"); // the command line stays private
         }
         if (!check.equals(CheckSpec.NONE)) {
             values.put("every", check.every().toString());
@@ -62,7 +62,7 @@ public record Instance(
         return new Facts(values, spec.tags()).encode();
     }
 
-    /** Reads what an agent says of a service. Returns null if that makes no sense. */
+    /** Decodes an instance, or returns null if the value is malformed. */
     static @Nullable Instance read(long owner, long version, String name, String id, byte[] value) {
         Facts facts = Facts.read(value);
         if (facts == null || !IpLiteral.isOne(facts.value("address"))) {
@@ -95,14 +95,14 @@ public record Instance(
         return new CheckSpec(
                 facts.value("http"),
                 facts.value("tcp"),
-                span(facts, "ttl", none.ttl()),
+                duration(facts, "ttl", none.ttl()),
                 facts.value(COMMAND).isEmpty() ? List.of() : List.of(COMMAND),
-                span(facts, "every", none.every()),
-                span(facts, "within", none.within()));
+                duration(facts, "every", none.every()),
+                duration(facts, "within", none.within()));
     }
 
-    private static ConfigDuration span(Facts facts, String name, ConfigDuration standard) {
+    private static ConfigDuration duration(Facts facts, String name, ConfigDuration fallback) {
         String text = facts.value(name);
-        return text.isEmpty() ? standard : ConfigDuration.parse(text);
+        return text.isEmpty() ? fallback : ConfigDuration.parse(text);
     }
 }

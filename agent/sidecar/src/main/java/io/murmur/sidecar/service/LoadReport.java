@@ -1,5 +1,6 @@
 package io.murmur.sidecar.service;
 
+import io.murmur.sidecar.publish.Publisher;
 import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.choice.AgentCondition;
 import io.murmur.protocol.ending.Lifetime;
@@ -14,39 +15,30 @@ import io.murmur.sidecar.node.NetworkWatch.Answered;
 import io.murmur.sidecar.node.Node;
 import java.util.concurrent.CompletableFuture;
 
-/** Tells the swarm how busy the agent's machine is and how soon others answer it, if the configuration says so. */
+/** Publishes the host's load and the agent's round-trip latency, if {@code agent.load} is set. */
 public final class LoadReport {
     private final Node node;
-    private final byte[] key;
-    private final Hasher hasher = new Hasher();
-    private CompletableFuture<?> writing = CompletableFuture.completedFuture(null);
+    private final Publisher publisher;
 
     public LoadReport(Node node) {
         this.node = node;
-        this.key = AgentCondition.key(node.writer());
+        this.publisher = new Publisher(node);
     }
 
-    /** Writes the entry if it says something else by more than a step, and deletes it if it is not wanted any more. */
-    public void look() {
-        boolean wanted = node.config().agent().load();
-        Entry held = node.view().find(Scope.SWARM, Scope.SWARM.place(key, hasher));
-        if (!writing.isDone() || (!wanted && held == null)) {
+    /** Samples load and latency. The published values change only if one of them has moved by more than a step. */
+    public void publish() {
+        if (!node.config().agent().load()) {
+            var _ = publisher.withdraw(AgentCondition.NAME);
             return;
         }
-        if (!wanted) {
-            writing = node.delete(key, Scope.SWARM, Condition.NONE, Creation.UNTRACED);
-            return;
-        }
-        AgentCondition now = AgentCondition.of(Math.max(0, MachineLoad.now()), latencyNanos());
-        Lifetime lifetime = OwnLifetime.ofFact(node.config());
-        if (held == null || now.isNews(AgentCondition.read(held)) || OwnLifetime.needsRenewal(node, held, lifetime)) {
-            EntryDraft.Value value = new EntryDraft.Value(Bytes.of(now.encode()));
-            writing = node.write(
-                    new EntryDraft(Bytes.of(key), value, Scope.SWARM, lifetime), Condition.NONE, Creation.UNTRACED);
-        }
+        Entry entry = publisher.current(AgentCondition.NAME);
+        AgentCondition published = entry == null ? null : AgentCondition.read(entry);
+        AgentCondition sample = AgentCondition.of(Math.max(0, MachineLoad.now()), latencyNanos());
+        AgentCondition next = published == null || sample.isNews(published) ? sample : published;
+        var _ = publisher.publish(AgentCondition.NAME, Bytes.of(next.encode()), OwnLifetime.ofFact(node.config()));
     }
 
-    /** Returns the median time of the last exchanges. */
+    /** Returns the median round-trip time of the recent exchanges. */
     private long latencyNanos() {
         long[] nanos = node.network().seen().answered().stream()
                 .mapToLong(Answered::nanos)

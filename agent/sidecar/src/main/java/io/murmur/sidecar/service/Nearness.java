@@ -13,30 +13,30 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders services by how near they are: that of the agent itself, then those that share more of its zone, then those whose agents
- * answered faster. Times are compared roughly, because they change with every exchange.
+ * Orders instances by distance: local ones first, then by shared zone prefix, then by their agent's round-trip time.
+ * Times are bucketed because they fluctuate.
  */
 final class Nearness {
-    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** Agents that answer within this time are equally near. The next classes are four times as far each. */
+    private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The width of the first round-trip bucket. Each further bucket reaches about four times as far. */
     private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final Comparator<Instance> BY_ID = Comparator.comparingLong(Instance::owner)
-            .thenComparing(one -> one.spec().ownId());
+            .thenComparing(instance -> instance.spec().ownId());
 
     private final Node node;
-    private volatile Measured measured = new Measured(Long.MIN_VALUE, Map.of());
+    private volatile RoundTrips roundTrips = new RoundTrips(Long.MIN_VALUE, Map.of());
 
     Nearness(Node node) {
         this.node = node;
     }
 
-    /** The shortest time in which each agent has answered of late. */
-    private record Measured(long atNanos, Map<Long, Long> nanos) {}
+    /** The shortest recent round-trip time to each agent. */
+    private record RoundTrips(long atNanos, Map<Long, Long> nanos) {}
 
-    /** How far a service is; lower numbers are nearer. */
-    private record Distance(boolean elsewhere, int zone, int time) implements Comparable<Distance> {
-        private static final Comparator<Distance> ORDER = Comparator.comparing(Distance::elsewhere)
+    /** The distance to an instance; lower is nearer. */
+    private record Distance(boolean remote, int zone, int time) implements Comparable<Distance> {
+        private static final Comparator<Distance> ORDER = Comparator.comparing(Distance::remote)
                 .thenComparingInt(Distance::zone)
                 .thenComparingInt(Distance::time);
 
@@ -46,16 +46,16 @@ final class Nearness {
         }
     }
 
-    /** Returns new lists of those that are equally near, the nearest first. Each list has the same order every time. */
+    /** Groups instances by distance into new lists, nearest first. The order within a list is stable. */
     List<List<Instance>> ranks(List<Instance> instances) {
-        Map<Long, Long> nanos = measured();
+        Map<Long, Long> nanos = roundTrips();
         Zone here = new Zone(node.config().agent().zone());
         long self = node.self().id();
         Map<Distance, List<Instance>> ranks = new TreeMap<>();
-        for (Instance one : instances) {
+        for (Instance instance : instances) {
             Distance distance =
-                    new Distance(one.owner() != self, -here.shared(one.zone()), time(nanos.get(one.owner())));
-            ranks.computeIfAbsent(distance, _ -> new ArrayList<>()).add(one);
+                    new Distance(instance.owner() != self, -here.shared(instance.zone()), time(nanos.get(instance.owner())));
+            ranks.computeIfAbsent(distance, _ -> new ArrayList<>()).add(instance);
         }
         ranks.values().forEach(rank -> rank.sort(BY_ID));
         return List.copyOf(ranks.values());
@@ -67,18 +67,18 @@ final class Nearness {
                 : Math.max(0, Long.numberOfTrailingZeros(Long.highestOneBit(nanos / NEAR_NANOS + 1)) + 1) / 2;
     }
 
-    /** Reading all measurements takes longer than a lookup, so they count for a second. */
-    private Map<Long, Long> measured() {
-        Measured last = measured;
+    /** Cached for a second, because reading all samples takes longer than a lookup. */
+    private Map<Long, Long> roundTrips() {
+        RoundTrips last = roundTrips;
         long now = node.nowNanos();
-        if (last.atNanos != Long.MIN_VALUE && now - last.atNanos < KEPT_NANOS) {
+        if (last.atNanos != Long.MIN_VALUE && now - last.atNanos < CACHE_NANOS) {
             return last.nanos;
         }
         Map<Long, Long> nanos = new HashMap<>();
         for (NetworkWatch.Answered answered : node.network().seen().answered()) {
             nanos.merge(answered.peer(), answered.nanos(), Math::min);
         }
-        measured = new Measured(now, nanos);
+        roundTrips = new RoundTrips(now, nanos);
         return nanos;
     }
 }

@@ -10,16 +10,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which hosts a check may reach that came through the API. Without that, anybody who may register a service could have
- * the agent knock at other machines.
+ * Restricts the hosts that a check registered through the API may contact. Otherwise any client that may register a
+ * service could use the agent to probe other hosts.
  *
- * @param allowed the hosts that the configuration names
- * @param isHere whether an address is one of this machine
+ * @param allowed the hosts in {@code services.reach}
+ * @param isLocal whether an address belongs to this host
  */
-record Reach(List<String> allowed, Predicate<InetAddress> isHere) {
+record Reach(List<String> allowed, Predicate<InetAddress> isLocal) {
     private static final String LOCALHOST = "localhost";
 
-    /** Allows this machine, and the hosts that the configuration names. */
+    /** Allows this host and the given ones. */
     static Reach of(List<String> allowed) {
         return new Reach(allowed, Reach::isOfThisMachine);
     }
@@ -32,18 +32,18 @@ record Reach(List<String> allowed, Predicate<InetAddress> isHere) {
         }
     }
 
-    /** Returns why a check is refused; null if it is not. Asks no resolver. */
+    /** Returns why a check is rejected, or null if it is allowed. Resolves no names. */
     @Nullable
     String refusal(CheckSpec check) {
         if (!check.command().isEmpty()) {
-            return "commands come only from the configuration file, in services.register";
+            return "command checks are accepted only from the configuration file, in services.register";
         }
         String host = check.host();
-        boolean here = host.isEmpty()
+        boolean local = host.isEmpty()
                 || host.equals(LOCALHOST)
-                || (IpLiteral.isOne(host) && isHere.test(InetAddress.ofLiteral(host)));
-        return here || allowed.contains(host)
+                || (IpLiteral.isOne(host) && isLocal.test(InetAddress.ofLiteral(host)));
+        return local || allowed.contains(host)
                 ? null
-                : "checks reach only addresses of this machine, and hosts in services.reach, which has no " + host;
+                : "a check may contact only this host and those in services.reach, not " + host;
     }
 }

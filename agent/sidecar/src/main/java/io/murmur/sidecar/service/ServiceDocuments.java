@@ -6,47 +6,47 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The documents about services and tags. Their comments are descriptions as well, as in {@link Documents}. */
+/** The JSON documents for services and tags. As in {@link Documents}, their comments become the API's descriptions. */
 public final class ServiceDocuments {
     private ServiceDocuments() {}
 
     /**
      * The services of the swarm.
      *
-     * @param services in the order of their names
+     * @param services the services, sorted by name
      */
     public record ServicesDocument(List<ServiceDocument> services) {}
 
     /**
-     * A service.
+     * A summary of one service.
      *
-     * @param name by which others find it
-     * @param healthy at how many agents it is healthy
-     * @param instances at how many agents it is
+     * @param name the service's name
+     * @param healthy the number of healthy instances
+     * @param instances the total number of instances
      */
     public record ServiceDocument(String name, int healthy, int instances) {}
 
     /**
-     * Where a service is.
+     * The instances of a service.
      *
-     * @param name of the service
-     * @param instances the nearest first
+     * @param name the service's name
+     * @param instances the instances, nearest first
      */
     public record InstancesDocument(String name, List<InstanceDocument> instances) {}
 
     /**
-     * A service at one agent.
+     * One instance of a service.
      *
-     * @param id tells it from others with that name at the same agent
-     * @param address where it is
-     * @param port where it listens
-     * @param healthy whether its last check found it so
-     * @param reason why it is not healthy; absent if it is
-     * @param agent the id of its agent
-     * @param agentName the name of its agent
-     * @param zone where its agent is; empty if it does not say
-     * @param check how its agent checks it; absent if it does not
-     * @param tags what else is said of it, by name; absent if there is nothing
+     * @param id distinguishes instances of one service at the same agent
+     * @param address its IP address
+     * @param port the port that it listens on
+     * @param healthy whether its last check passed
+     * @param reason why it is unhealthy; absent if it is healthy
+     * @param agent its agent's id
+     * @param agentName its agent's name
+     * @param zone its agent's zone; empty if that has none
+     * @param check its health check; absent if it has none
+     * @param tags its tags; absent if it has none
      */
     public record InstanceDocument(
             String id,
@@ -59,31 +59,31 @@ public final class ServiceDocuments {
             String zone,
             @Nullable String check,
             @Nullable Map<String, String> tags) {
-        static InstanceDocument of(Instance one) {
+        static InstanceDocument of(Instance instance) {
             return new InstanceDocument(
-                    one.spec().ownId(),
-                    one.spec().address(),
-                    one.spec().port(),
-                    one.healthy(),
-                    one.healthy() ? null : one.health().reason(),
-                    Documents.hex(one.owner()),
-                    one.agent(),
-                    one.zone().label(),
-                    one.spec().check().equals(CheckSpec.NONE)
+                    instance.spec().ownId(),
+                    instance.spec().address(),
+                    instance.spec().port(),
+                    instance.healthy(),
+                    instance.healthy() ? null : instance.health().reason(),
+                    Documents.hex(instance.owner()),
+                    instance.agent(),
+                    instance.zone().label(),
+                    instance.spec().check().equals(CheckSpec.NONE)
                             ? null
-                            : one.spec().check().toString(),
-                    one.spec().tags().isEmpty() ? null : one.spec().tags().values());
+                            : instance.spec().check().toString(),
+                    instance.spec().tags().isEmpty() ? null : instance.spec().tags().values());
         }
     }
 
     /**
      * A service to register.
      *
-     * @param port where it listens
-     * @param id tells it from others with that name at the same agent; its name if absent
-     * @param address where it is; that of the agent if absent
-     * @param tags what else is said of it, by name
-     * @param check how the agent learns whether it is healthy; without it, the service is as healthy as the agent
+     * @param port the port that it listens on
+     * @param id distinguishes instances of one service at the same agent; defaults to the service's name
+     * @param address its IP address; defaults to the agent's
+     * @param tags its tags
+     * @param check its health check; without one, the service is healthy while its agent is alive
      */
     public record RegistrationDocument(
             int port,
@@ -93,13 +93,13 @@ public final class ServiceDocuments {
             @Nullable CheckDocument check) {}
 
     /**
-     * How an agent learns whether a service is healthy, by one of the first three.
+     * A health check. Specify one of {@code http}, {@code tcp} and {@code ttl}.
      *
-     * @param http healthy if this address answers with a status from 200 to 299
-     * @param tcp healthy if this place accepts a connection, host:port
-     * @param ttl healthy for so long after each heartbeat
-     * @param every the time between two checks; 10s if absent
-     * @param within how long a check may take; 2s if absent
+     * @param http healthy if this URL responds with a status from 200 to 299
+     * @param tcp healthy if this host:port accepts a connection
+     * @param ttl healthy for this long after each heartbeat
+     * @param every the interval between checks; defaults to 10s
+     * @param within the timeout of a check; defaults to 2s
      */
     public record CheckDocument(
             @Nullable String http,
@@ -109,17 +109,17 @@ public final class ServiceDocuments {
             @Nullable String within) {}
 
     /**
-     * Something for Prometheus to scrape, as its http_sd_config reads it.
+     * A scrape target, in the format of Prometheus's HTTP service discovery.
      *
-     * @param targets one place, host:port
-     * @param labels what is known of it, by name
+     * @param targets a single host:port
+     * @param labels the target's labels
      */
     public record TargetDocument(List<String> targets, Map<String, String> labels) {}
 
     /**
      * The tags of an agent.
      *
-     * @param tags by name
+     * @param tags the values by tag name
      */
     public record TagsDocument(Map<String, String> tags) {}
 }

@@ -1,16 +1,16 @@
 package io.murmur.sidecar.service;
 
-/** Tells an application why an agent does not take its service. Nothing was changed. */
+/** Thrown when an agent rejects a registration or deregistration. Nothing has changed. */
 public final class ServiceRefusal extends Exception {
     private final Reason reason;
 
-    /** Why an agent does not take a service. */
+    /** Why the request was rejected. */
     public enum Reason {
-        /** Its check would reach another machine, or run a program. */
+        /** The check would contact another host or run a program. */
         REACH,
-        /** The configuration file names it. */
+        /** The service is defined in the configuration file. */
         FILE,
-        /** The agent has as many as it may. */
+        /** The agent already has the maximum number of services. */
         MANY
     }
 

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.service;
 
+import java.util.Set;
+import io.murmur.sidecar.http.LatestValueStream;
 import static io.murmur.sidecar.http.ProblemKind.FILE;
 import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.http.ProblemKind.REACH;
@@ -42,27 +44,27 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What the API does with services. */
+/** The routes for service discovery and registration. */
 public record ServiceRoutes(Node node, Services services, Entries entries) implements Feature {
     private static final int ALL = 10_000;
     private static final Search EVERYTHING = new Search(List.of(), true, false, ALL);
 
     private static final Parameter ID =
-            new Parameter("id", false, "The id of the service, if that is not its name.", Text.ANY, null);
+            new Parameter("id", false, "The id of the instance, if it differs from the service's name.", Text.ANY, null);
     private static final Parameter HEALTH = new Parameter(
-            "health", false, "Which services: those that are `good`, or `any`.", new Choice("good", "any"), "good");
+            "health", false, "`good` returns only healthy instances, `any` returns all.", new Choice("good", "any"), "good");
     private static final Parameter ORDER = new Parameter(
             "order",
             false,
-            "The nearest first. Those that are equally near come in the same order each time, or `shuffled`.",
+            "Instances are ordered nearest first. Equally near ones have a stable order, or a random one with `shuffled`.",
             new Choice("nearest", "shuffled"),
             "nearest");
     private static final Parameter MOST =
-            new Parameter("most", false, "The most services to answer.", new Range(1, ALL), "100");
+            new Parameter("most", false, "The maximum number of instances to return.", new Range(1, ALL), "100");
     private static final Parameter SERVICE = new Parameter(
             "service",
             false,
-            "The service to scrape. May be there several times. By default that is `murmur-agent`, the agents with `services.metrics`.",
+            "The service to scrape; may be repeated. Defaults to `murmur-agent`, the agents that set `services.metrics`.",
             Text.ANY,
             null);
 
@@ -72,43 +74,43 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
                 Route.get("/v1/services", request -> list())
                         .does("Lists the services of the swarm.")
                         .tells(ServicesDocument.class),
-                Route.get("/v1/services/{service}", request -> found(name(request), search(request)))
-                        .does("Finds a service.")
+                Route.get("/v1/services/{service}", request -> lookUp(name(request), search(request)))
+                        .does("Returns the instances of a service.")
                         .takes(TagRoutes.WHERE, HEALTH, ORDER, MOST)
                         .tells(InstancesDocument.class),
                 Route.get("/v1/services/{service}/watch", this::watch)
-                        .does("Follows where a service is, as server-sent events.")
+                        .does("Watches the instances of a service, as server-sent events.")
                         .takes(TagRoutes.WHERE, HEALTH, ORDER, MOST)
                         .tells(new Route.Event(
                                 "service",
-                                "Where the service is. The first event comes at once, the next after each change.",
+                                "The service's instances. Sent immediately, and again after each change.",
                                 InstancesDocument.class))
                         .refuses(WATCHERS),
                 Route.put("/v1/services/{service}", this::register)
-                        .does("Registers a service beside this agent, or replaces it.")
+                        .does("Registers or replaces a service at this agent.")
                         .reads(RegistrationDocument.class)
                         .tells(InstanceDocument.class)
                         .writesEntries()
                         .refuses(REACH, FILE, SERVICES),
                 Route.delete("/v1/services/{service}", this::deregister)
-                        .does("Takes a service back.")
+                        .does("Deregisters a service.")
                         .takes(ID)
                         .tells(204, "", null)
                         .writesEntries()
                         .refuses(NOT_FOUND, FILE),
                 Route.post("/v1/services/{service}/beat", this::beat)
-                        .does("Says that a service with a `ttl` is alive.")
+                        .does("Sends a heartbeat for a service with a `ttl` check.")
                         .takes(ID)
                         .tells(204, "", null)
                         .refuses(NOT_FOUND),
                 Route.get("/v1/targets", this::targets)
-                        .does("Lists services for Prometheus, as its `http_sd_configs` read them, healthy or not.")
+                        .does("Lists instances, healthy or not, as targets for Prometheus's `http_sd_configs`.")
                         .takes(SERVICE)
                         .tellsListOf(TargetDocument.class)
                         .refuses(ProblemKind.JOINING));
     }
 
-    // --- the swarm's ------------------------------------------------------------------------------------------------
+    // --- lookups ----------------------------------------------------------------------------------------------------
 
     private ApiResponse list() {
         List<ServiceDocument> all = new ArrayList<>();
@@ -128,11 +130,11 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
                 request.number(MOST));
     }
 
-    private ApiResponse found(String name, Search search) {
-        return ApiResponse.json(200, document(services, name, search));
+    private ApiResponse lookUp(String name, Search search) {
+        return ApiResponse.json(200, document(name, search));
     }
 
-    static InstancesDocument document(Services services, String name, Search search) {
+    private InstancesDocument document( String name, Search search) {
         return new InstancesDocument(
                 name,
                 services.find(name, search).stream().map(InstanceDocument::of).toList());
@@ -142,17 +144,16 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         String name = name(request);
         Search search = search(request);
         long heartbeatNanos = node.config().api().heartbeat().nanos();
-        return ApiResponse.stream(channel -> {
-            ServiceWatch watch = new ServiceWatch(services, name, search, new EventStream(channel));
-            watch.begin(heartbeatNanos);
-            return watch;
+        return LatestValueStream.response("service", heartbeatNanos, services::addListener, services::removeListener, () -> {
+            InstancesDocument document = document(name, search);
+            return new LatestValueStream.Snapshot(document, Set.copyOf(document.instances())); // order alone is no change
         });
     }
 
     private ApiResponse targets(ApiRequest request) throws ApiException {
         if (!node.hasJoined()) {
-            // Prometheus keeps its targets after an error, but takes an empty list as true.
-            throw new ApiException(Problem.of(ProblemKind.JOINING, "no seed has answered this agent yet"));
+            // Prometheus keeps its targets after an error, but would drop them all for an empty list.
+            throw new ApiException(Problem.of(ProblemKind.JOINING, "no seed has responded to this agent yet"));
         }
         List<String> names = request.all(SERVICE);
         return ApiResponse.json(
@@ -164,22 +165,22 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
                                 .toList());
     }
 
-    private TargetDocument target(Instance one) {
+    private TargetDocument target(Instance instance) {
         Map<String, String> labels = new TreeMap<>();
-        labels.put("__meta_murmur_service", one.spec().name());
-        labels.put("__meta_murmur_service_id", one.spec().ownId());
-        labels.put("__meta_murmur_agent", one.agent());
-        labels.put("__meta_murmur_agent_id", Documents.hex(one.owner()));
-        labels.put("__meta_murmur_zone", one.zone().label());
-        labels.put("__meta_murmur_healthy", Boolean.toString(one.healthy()));
-        Map<String, String> tags = new TreeMap<>(services.tags(one.owner()).values());
-        tags.putAll(one.spec().tags().values());
+        labels.put("__meta_murmur_service", instance.spec().name());
+        labels.put("__meta_murmur_service_id", instance.spec().ownId());
+        labels.put("__meta_murmur_agent", instance.agent());
+        labels.put("__meta_murmur_agent_id", Documents.hex(instance.owner()));
+        labels.put("__meta_murmur_zone", instance.zone().label());
+        labels.put("__meta_murmur_healthy", Boolean.toString(instance.healthy()));
+        Map<String, String> tags = new TreeMap<>(services.tags(instance.owner()).values());
+        tags.putAll(instance.spec().tags().values());
         tags.forEach((name, value) -> labels.put("__meta_murmur_tag_" + name.replaceAll("[^A-Za-z0-9_]", "_"), value));
-        String place = new HostPort(one.spec().address(), one.spec().port()).toString();
-        return new TargetDocument(List.of(place), labels);
+        String endpoint = new HostPort(instance.spec().address(), instance.spec().port()).toString();
+        return new TargetDocument(List.of(endpoint), labels);
     }
 
-    // --- the agent's own --------------------------------------------------------------------------------------------
+    // --- registration -----------------------------------------------------------------------------------------------
 
     private static String name(ApiRequest request) throws ApiException {
         return new String(request.key(), StandardCharsets.UTF_8);
@@ -196,14 +197,14 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         try {
             entries.made(services.register(service));
         } catch (ServiceRefusal e) {
-            throw refused(e);
+            throw toApiException(e);
         }
-        for (Instance one : services.own()) {
-            if (one.spec().label().equals(service.label())) {
-                return ApiResponse.json(200, InstanceDocument.of(one));
+        for (Instance instance : services.own()) {
+            if (instance.spec().label().equals(service.label())) {
+                return ApiResponse.json(200, InstanceDocument.of(instance));
             }
         }
-        throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the service was taken back meanwhile"));
+        throw new ApiException(Problem.of(ProblemKind.NOT_RUNNING, "the service was deregistered concurrently"));
     }
 
     private static ServiceSpec read(ApiRequest request) throws ApiException {
@@ -218,14 +219,14 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
 
     private ApiResponse deregister(ApiRequest request) throws ApiException {
         try {
-            CompletableFuture<@Nullable Outcome> writing = services.deregister(label(request));
-            if (writing == null) {
+            CompletableFuture<@Nullable Outcome> deletion = services.deregister(label(request));
+            if (deletion == null) {
                 throw new ApiException(Problem.notFound("this agent has no service " + label(request)));
             }
-            entries.made(writing);
+            entries.made(deletion);
             return ApiResponse.nothing();
         } catch (ServiceRefusal e) {
-            throw refused(e);
+            throw toApiException(e);
         }
     }
 
@@ -236,12 +237,12 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         return ApiResponse.nothing();
     }
 
-    private static ApiException refused(ServiceRefusal refusal) {
-        ProblemKind kind = switch (refusal.reason()) {
+    private static ApiException toApiException(ServiceRefusal e) {
+        ProblemKind kind = switch (e.reason()) {
             case REACH -> REACH;
             case FILE -> FILE;
             case MANY -> SERVICES;
         };
-        return new ApiException(Problem.of(kind, String.valueOf(refusal.getMessage())));
+        return new ApiException(Problem.of(kind, String.valueOf(e.getMessage())));
     }
 }

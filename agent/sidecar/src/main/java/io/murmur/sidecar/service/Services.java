@@ -1,5 +1,7 @@
 package io.murmur.sidecar.service;
 
+import io.murmur.sidecar.publish.Liveness;
+import io.murmur.sidecar.publish.Publisher;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.IpLiteral;
@@ -23,64 +25,64 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services and tags of a swarm, as one agent knows them, and those of the agent itself. What an agent tells is left out while
- * that agent is dead or has left. For any thread.
+ * Service discovery and tags: looks up those of the swarm, and registers this agent's own. Lookups omit the services of
+ * agents that are dead or have left. Thread-safe.
  */
 public final class Services implements Feature {
-    /** The service by which Prometheus finds the agents. */
+    /** The service under which agents advertise their metrics to Prometheus. */
     public static final String AGENTS = "murmur-agent";
 
-    /** A sweep reads the whole catalogue, so only one of so many looks makes it. */
-    private static final int LOOKS_PER_SWEEP = 5;
+    /** A sweep scans the whole catalogue, so it does not run on every tick. */
+    private static final int SWEEP_TICKS = 5;
 
     private final Node node;
     private final Catalogue catalogue;
     private final Nearness nearness;
-    private final OwnEntries entries;
-    private final OwnServices own;
-    private final DeadMemberReports absences;
-    private @Nullable Config followed;
+    private final Publisher publisher;
+    private final LocalServices local;
+    
+    private @Nullable Config applied;
     private Tags tags = Tags.NONE;
-    private long looks;
+    private long ticks;
 
     /**
-     * Begins to serve an agent.
+     * Creates the feature for a started agent.
      *
-     * @param catalogue watches the agent since its start
+     * @param catalogue must have observed the agent since it started
      */
     public Services(Node node, Catalogue catalogue) {
         this.node = node;
         this.catalogue = catalogue;
         this.nearness = new Nearness(node);
-        this.entries = new OwnEntries(node);
-        this.own = new OwnServices(node, entries);
-        this.absences = new DeadMemberReports(node, catalogue, entries);
-        catalogue.learn(node.view().state());
+        this.publisher = new Publisher(node);
+        this.local = new LocalServices(node, publisher);
+        
+        catalogue.restore(node.view().state());
     }
 
     /**
-     * What to look for.
+     * The options of a lookup.
      *
-     * @param where the tags that a service or its agent must have
-     * @param sick whether services count that are not healthy
-     * @param shuffled whether those that are equally near come in a random order
-     * @param limit the most that are wanted
+     * @param where the conditions that the tags of an instance, or else of its agent, must meet
+     * @param includeUnhealthy whether to include unhealthy instances
+     * @param shuffled whether to shuffle equally near instances
+     * @param limit the maximum number of instances
      */
-    public record Search(List<Where> where, boolean sick, boolean shuffled, int limit) {}
+    public record Search(List<Where> where, boolean includeUnhealthy, boolean shuffled, int limit) {}
 
-    // --- the swarm's ------------------------------------------------------------------------------------------------
+    // --- lookups ----------------------------------------------------------------------------------------------------
 
-    /** Returns the names of all services of agents that live. */
+    /** Returns the names of all services that have an instance at a live agent. */
     public List<String> names() {
         return catalogue.names().stream()
-                .filter(name -> catalogue.instances(name).stream().anyMatch(this::lives))
+                .filter(name -> catalogue.instances(name).stream().anyMatch(this::isAlive))
                 .toList();
     }
 
-    /** Returns where a service is, the nearest first. */
+    /** Returns the instances of a service, nearest first. */
     public List<Instance> find(String service, Search search) {
         List<Instance> found = new ArrayList<>();
-        for (List<Instance> rank : ranks(service, search.where, search.sick)) {
+        for (List<Instance> rank : ranks(service, search.where, search.includeUnhealthy)) {
             if (search.shuffled) {
                 Collections.shuffle(rank, ThreadLocalRandom.current());
             }
@@ -89,175 +91,169 @@ public final class Services implements Feature {
         return found.stream().limit(search.limit).toList();
     }
 
-    /** Returns where a service is healthy, as lists of places that are equally near. The nearest come first. */
+    /** Returns the healthy instances of a service grouped by distance, nearest first. */
     public List<List<Instance>> ranks(String service) {
         return ranks(service, List.of(), false);
     }
 
-    private List<List<Instance>> ranks(String service, List<Where> where, boolean sick) {
+    private List<List<Instance>> ranks(String service, List<Where> where, boolean includeUnhealthy) {
         List<Instance> found = new ArrayList<>(catalogue.instances(service));
-        found.removeIf(one -> !lives(one)
-                || !(one.healthy() || sick)
-                || !Where.all(where, one.spec().tags(), catalogue.tags(one.owner())));
+        found.removeIf(instance -> !isAlive(instance)
+                || !(instance.healthy() || includeUnhealthy)
+                || !Where.all(where, instance.spec().tags(), catalogue.tags(instance.owner())));
         return nearness.ranks(found);
     }
 
-    private boolean lives(Instance instance) {
-        Member owner = node.view().roster().find(instance.owner());
-        Status status = owner == null ? Status.LEFT : owner.status();
-        // an agent of a tree leaves its group when it moves to another one, or is of another one
-        return status.live()
-                || (status == Status.LEFT
-                        && node.config().hierarchical()
-                        && !catalogue.isAbsent(instance.owner(), instance.version()));
+    private boolean isAlive(Instance instance) {
+        Status status = Liveness.status(node.view().roster(), instance.owner());
+        return Liveness.isAlive(status, node.config().hierarchical(), catalogue.remoteAgents().isAlive(instance));
     }
 
-    /** Returns the load and latency that an agent has told, or null. */
+    /** Returns the load and latency that an agent has published, or null. */
     public @Nullable AgentCondition condition(long agent) {
         return catalogue.condition(agent);
     }
 
-    /** Returns the tags that an agent has told. */
+    /** Returns the tags that an agent has published. */
     public Tags tags(long agent) {
         return catalogue.tags(agent);
     }
 
-    /** Returns a number that changes whenever a service, a tag or a member has changed. */
+    /** Returns a counter that increases whenever a service, a tag or a member changes. */
     public long changes() {
         return catalogue.changes();
     }
 
-    /** Adds a listener that is called after such changes, on the agent's loop. It must not block. */
-    public void listen(Runnable listener) {
-        catalogue.listen(listener);
+    /** Adds a listener that runs on the agent's event loop after each change. It must not block. */
+    void addListener(Runnable listener) {
+        catalogue.addListener(listener);
     }
 
-    public void forget(Runnable listener) {
-        catalogue.forget(listener);
+    void removeListener(Runnable listener) {
+        catalogue.removeListener(listener);
     }
 
-    // --- the agent's own --------------------------------------------------------------------------------------------
+    // --- this agent's services and tags -----------------------------------------------------------------------------
 
     /**
-     * Registers a service of an application, until it is taken back.
+     * Registers an application's service.
      *
-     * @return the outcome of the write that tells it; null if the swarm knows it already
+     * @return the outcome of the write; null if the entry is already up to date
      */
     public CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws ServiceRefusal {
         String refusal = Reach.of(node.config().services().reach()).refusal(service.check());
         if (refusal != null) {
             throw new ServiceRefusal(Reason.REACH, refusal);
         }
-        refuseFromFile(service.label());
-        return own.register(service);
+        requireNotFromFile(service.label());
+        return local.register(service);
     }
 
-    /**
-     * Takes a service back.
-     *
-     * @return the outcome of the write; null if the agent has no such service
-     */
+    /** Deregisters a service. Returns the outcome of the deletion, or null if the agent has no such service. */
     public @Nullable CompletableFuture<@Nullable Outcome> deregister(String label) throws ServiceRefusal {
-        refuseFromFile(label);
-        return own.deregister(label);
+        requireNotFromFile(label);
+        return local.deregister(label);
     }
 
-    private void refuseFromFile(String label) throws ServiceRefusal {
-        if (own.isFromFile(label)) {
+    private void requireNotFromFile(String label) throws ServiceRefusal {
+        if (local.isFromFile(label)) {
             throw new ServiceRefusal(
-                    Reason.FILE, "the configuration names " + label + ": change it there, then `murmur reload`");
+                    Reason.FILE, label + " is defined in the configuration file: change it there and run `murmur reload`");
         }
     }
 
-    /** Notes that an application is alive. Returns false if the agent has no such service with a ttl. */
+    /** Records an application's heartbeat. Returns false if the agent has no such service with a TTL check. */
     public boolean beat(String label) {
-        return own.beat(label);
+        return local.heartbeat(label);
     }
 
-    /** Returns the agent's services, healthy or not. */
+    /** Returns this agent's published instances, healthy or not. */
     public List<Instance> own() {
-        return catalogue.of(node.self().id());
+        return catalogue.instancesAt(node.self().id());
     }
 
-    /** Counts the agent's services by their health. */
+    /** Counts this agent's services by health. */
     public Map<ServiceHealth, Long> health() {
-        return own.health();
+        return local.health();
     }
 
-    /** Changes the agent's tags until it starts again, or reads other ones. */
+    /** Changes this agent's tags, until it restarts or a reload changes {@code agent.tags}. */
     public synchronized CompletableFuture<@Nullable Outcome> retag(UnaryOperator<Tags> change) {
         Tags next = change.apply(tags);
         tags = next;
-        return entries.say(Catalogue.TAGS, next.isEmpty() ? null : new Facts(Map.of(), next).encode());
+        return next.isEmpty() ? publisher.withdraw(Catalogue.TAGS) : publisher.publish(Catalogue.TAGS, new Facts(Map.of(), next).encode(), OwnLifetime.ofFact(node.config()));
     }
 
-    /** Returns the tags that the agent has now. */
+    /** Returns this agent's current tags. */
     public synchronized Tags ownTags() {
         return tags;
     }
 
-    /** Does what the configuration says now, and what could not be done before. To be called again and again, by one thread. */
+    /** Applies configuration changes, retries and renews entries, and tracks the liveness of other groups' agents. */
     @Override
     public void tick() {
         Config now = node.config();
-        if (!now.equals(followed)) {
-            follow(followed, now);
-            followed = now;
+        if (!now.equals(applied)) {
+            applyConfig(applied, now);
+            applied = now;
         }
-        entries.look();
-        if (looks++ % LOOKS_PER_SWEEP == 0) {
+        publisher.reconcile();
+        if (ticks++ % SWEEP_TICKS == 0) {
             catalogue.sweep(() -> node.view().state());
         }
         if (now.hierarchical()) {
-            absences.look();
+            // Ticks serve as seconds, so neither a wrong clock nor a pause of this agent times out the others.
+catalogue.remoteAgents().tick(ticks, catalogue.newestVersions(), node, publisher);
         }
     }
 
-    /** Prepares for the agent's leaving. In a tree only its own group sees that it leaves, so it tells the others itself. */
+    /** In a tree only the agent's own group sees it leave, so it marks its services unhealthy for the others. */
     @Override
     public void leave() {
         if (node.config().hierarchical()) {
-            own.farewell();
+            local.leave();
         }
     }
 
-    private void follow(@Nullable Config before, Config now) {
+    private void applyConfig(@Nullable Config before, Config now) {
         if (before == null) {
-            resume(named(now));
+            restore(configured(now));
         }
-        own.follow(named(now));
+        local.applyConfig(configured(now));
         if (before == null || !before.agent().tags().equals(now.agent().tags())) {
             var _ = retag(_ -> now.agent().tags());
         }
     }
 
-    /** Goes on with what applications registered before the agent was started again, and takes back the rest. */
-    private void resume(List<ServiceSpec> named) {
-        List<String> labels = named.stream().map(ServiceSpec::label).toList();
+    /**
+     * Restores the services that applications registered before a restart, and deletes the entries of all that are
+     * obsolete.
+     */
+    private void restore(List<ServiceSpec> configured) {
+        List<String> labels = configured.stream().map(ServiceSpec::label).toList();
         Reach reach = Reach.of(node.config().services().reach());
         for (Instance last : own()) {
-            if (last.kept() && reach.refusal(last.spec().check()) == null && own.hasRoom()) {
-                own.resume(last);
+            if (last.kept() && reach.refusal(last.spec().check()) == null && local.hasCapacity()) {
+                local.restore(last);
             } else if (!labels.contains(last.spec().label())) {
-                var _ = entries.say(
-                        Catalogue.name(last.spec().name(), last.spec().ownId()), null);
+                var _ = publisher.withdraw(Catalogue.entryName(last.spec().name(), last.spec().ownId()));
             }
         }
     }
 
-    private static List<ServiceSpec> named(Config config) {
+    private static List<ServiceSpec> configured(Config config) {
         List<ServiceSpec> all = new ArrayList<>(config.services().register());
         if (config.services().metrics()) {
-            HostPort place = HostPort.parse(config.telemetry().prometheus());
-            boolean wildcard = List.of("0.0.0.0", "::").contains(place.host()) || !IpLiteral.isOne(place.host());
+            HostPort endpoint = HostPort.parse(config.telemetry().prometheus());
+            boolean wildcard = List.of("0.0.0.0", "::").contains(endpoint.host()) || !IpLiteral.isOne(endpoint.host());
             all.add(new ServiceSpec(
-                    AGENTS, "", wildcard ? "" : place.host(), place.port(), Tags.NONE, ServiceSpec.NONE.check()));
+                    AGENTS, "", wildcard ? "" : endpoint.host(), endpoint.port(), Tags.NONE, ServiceSpec.NONE.check()));
         }
         return all;
     }
 
     @Override
     public void close() {
-        own.close();
+        local.close();
     }
 }

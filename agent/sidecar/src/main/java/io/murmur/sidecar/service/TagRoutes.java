@@ -17,14 +17,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** What the API does with the agent's tags. */
+/** The routes for this agent's tags, and the parameters that select agents by zone and tag. */
 public record TagRoutes(Services services, Entries entries) implements Feature {
     public static final Parameter ZONE =
-            Parameter.query("zone", "Only agents of this zone, and of those within it, such as `eu-west/1a`.");
+            Parameter.query("zone", "Selects agents in this zone or its sub-zones, such as `eu-west/1a`.");
     public static final Parameter WHERE = new Parameter(
             "where",
             false,
-            "Only those with such a tag: `role=worker`, or `role!=worker`. May be there several times.",
+            "Filters by tag: `role=worker` or `role!=worker`. May be repeated.",
             Parameter.Text.ANY,
             null);
 
@@ -32,7 +32,7 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/tags", request -> document())
-                        .does("Shows the tags of this agent.")
+                        .does("Returns this agent's tags.")
                         .tells(TagsDocument.class),
                 Route.put("/v1/tags/{tag}", request -> {
                             String name = text(request.key());
@@ -41,7 +41,7 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
                             return change(tags -> tags.with(name, value));
                         })
                         .does(
-                                "Gives this agent a tag, until it starts again or reads other ones. The body is its value.")
+                                "Sets a tag to the request body, until the agent restarts or a reload changes `agent.tags`.")
                         .readsBytes()
                         .tells(TagsDocument.class)
                         .writesEntries(),
@@ -49,12 +49,12 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
                             String name = text(request.key());
                             return change(tags -> tags.without(name));
                         })
-                        .does("Takes a tag from this agent.")
+                        .does("Removes a tag from this agent.")
                         .tells(TagsDocument.class)
                         .writesEntries());
     }
 
-    /** Returns the conditions of a request on tags. */
+    /** Parses a request's tag conditions. */
     public static List<Where> where(ApiRequest request) throws ApiException {
         try {
             return request.all(WHERE).stream()
@@ -65,17 +65,17 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
         }
     }
 
-    /** Returns the agents that a request is for. */
+    /** Returns the agents that a request selects. */
     public static Audience audience(ApiRequest request) throws ApiException {
         String zone = request.text(ZONE);
         if (zone != null && (zone.isEmpty() || !Zone.isOne(zone))) {
             throw new ApiException(Problem.badRequest("zone must be labels between slashes, such as eu-west/1a"));
         }
-        var _ = where(request); // throws if a condition makes no sense
+        var _ = where(request); // validates the conditions
         String where = String.join(",", request.all(WHERE));
         if (where.getBytes(StandardCharsets.UTF_8).length > Audience.WHERE_BYTES_MAX) {
             throw new ApiException(Problem.badRequest(
-                    "the conditions on tags have up to " + Audience.WHERE_BYTES_MAX + " bytes together"));
+                    "the tag conditions may total at most " + Audience.WHERE_BYTES_MAX + " bytes"));
         }
         return new Audience(zone == null ? Zone.NONE : new Zone(zone), where);
     }

@@ -5,18 +5,18 @@ import io.murmur.protocol.event.EventInbox;
 import io.murmur.protocol.roster.Member;
 import io.murmur.sidecar.node.Node;
 
-/** Says whether the tags that members tell fulfil conditions with commas between. A value of a tag has no commas. */
+/** Matches members' published tags against comma-separated conditions. */
 public record TagRule(Services services) implements Audience.Tags {
     @Override
     public boolean match(Member member, String where) {
         try {
             return Where.all(Where.parseAll(where), services.tags(member.id()));
         } catch (IllegalArgumentException e) {
-            return false; // another agent sent what this one cannot read
+            return false; // another agent sent a malformed condition
         }
     }
 
-    /** Returns what tells the events for an agent that has just started from the other entries that it learns. */
+    /** Returns an inbox that selects the events addressed to a newly started agent. */
     public EventInbox inbox(Node node) {
         return new EventInbox(node.self(), node.wallMillis(node.nowNanos()), this);
     }

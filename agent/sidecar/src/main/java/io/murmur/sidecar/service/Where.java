@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * A condition on tags, such as {@code role=worker} or {@code role!=worker}.
+ * A tag condition, such as {@code role=worker} or {@code role!=worker}.
  *
- * @param equal whether the tag must have the value, or must not
+ * @param equal true for {@code =}, false for {@code !=}
  */
 public record Where(String name, boolean equal, String value) {
     /**
-     * Reads a condition.
+     * Parses a condition.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if it is malformed
      */
     public static Where parse(String text) {
         int equals = text.indexOf('=');
@@ -31,31 +31,30 @@ public record Where(String name, boolean equal, String value) {
         return new Where(name, !not, text.substring(equals + 1).strip());
     }
 
-    /** Reads conditions with commas between. No value of a tag has a comma. */
+    /** Parses comma-separated conditions. Tag values cannot contain commas. */
     public static List<Where> parseAll(String text) {
         return Arrays.stream(text.split(",", -1)).map(Where::parse).toList();
     }
 
-    /** Returns whether tags fulfil the condition. Of several tags with its name the first counts. */
-    private boolean holds(Tags... said) {
+    private boolean matches(Tags... tagSets) {
         String found = null;
-        for (Tags tags : said) {
+        for (Tags tags : tagSets) {
             found = found == null ? tags.values().get(name) : found;
         }
         return value.equals(found) == equal;
     }
 
-    /** Returns whether tags fulfil all conditions. Those that come first replace others with the same name. */
-    public static boolean all(List<Where> conditions, Tags... said) {
+    /** Returns whether tags meet all conditions. If several sets have a tag, the first wins. */
+    public static boolean all(List<Where> conditions, Tags... tagSets) {
         for (Where condition : conditions) {
-            if (!condition.holds(said)) {
+            if (!condition.matches(tagSets)) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Returns the live members in a zone whose tags fulfil all conditions. */
+    /** Returns the live members of a zone whose tags meet all conditions. */
     public static List<Member> members(Roster roster, Zone zone, List<Where> conditions, LongFunction<Tags> tags) {
         List<Member> found = new ArrayList<>();
         int depth = zone.depth();

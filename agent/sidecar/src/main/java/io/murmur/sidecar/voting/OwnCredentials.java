@@ -1,5 +1,15 @@
 package io.murmur.sidecar.voting;
 
+import io.murmur.hierarchical.voting.epoch.Passport;
+import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.sidecar.node.Creation;
+import io.murmur.sidecar.node.Condition;
+import io.murmur.protocol.state.Scope;
+import io.murmur.hierarchical.voting.epoch.Revocation;
+import io.murmur.hierarchical.voting.chain.Passports;
+import io.murmur.sidecar.publish.PublishedIndex;
+import io.murmur.sidecar.publish.Publisher;
 import io.murmur.config.Config;
 import io.murmur.sidecar.authority.AuthorityKey;
 import io.murmur.sidecar.authority.OwnPassport;
@@ -27,12 +37,12 @@ public final class OwnCredentials implements Feature {
     /**
      * Reads the passport, if the agent has one. The configuration must name an authority.
      *
-     * @param gauge receives the source of the seconds until the passport expires
+     * @param gauge receives a supplier of the seconds until the passport expires
      */
     public OwnCredentials(Node node, Store store, Consumer<LongSupplier> gauge) {
         Config.Security security = node.config().security();
         writeRequest(node.config(), store);
-        tasks.add(Feature.every(REVOCATION_SECONDS, new OldRevocations(node, InstantSource.system())::look));
+        tasks.add(Feature.every(REVOCATION_SECONDS, () -> deleteExpiredRevocations(node)));
         if (!security.passport().isEmpty()) {
             OwnPassport passport = new OwnPassport(
                     Path.of(security.passport()),
@@ -40,24 +50,44 @@ public final class OwnCredentials implements Feature {
                     node.publicKey(),
                     node.troubles(),
                     InstantSource.system());
-            PassportEntry entry = new PassportEntry(node);
-            entry.tell(passport.look());
-            tasks.add(Feature.every(PASSPORT_SECONDS, () -> entry.tell(passport.look())));
+            Publisher publisher = new Publisher(node);
+            publish(passport, publisher);
+            tasks.add(Feature.every(PASSPORT_SECONDS, () -> publish(passport, publisher)));
             gauge.accept(passport::secondsLeft);
         }
     }
 
-    /** Writes a passport request beside the store. An agent without a store cannot be a voter. */
+    /** Without a valid passport the entry is left as it is, because a passport carries its own expiry. */
+    private static void publish(OwnPassport file, Publisher publisher) {
+        Passport passport = file.look();
+        if (passport != null) {
+            String name = PublishedIndex.name(Passports.key(passport.key(), new Hasher()));
+            var _ = publisher.publish(name, passport.encode(), Lifetime.FOREVER);
+        }
+    }
+
+    /** Keeps revocations from accumulating. Scans the whole state; a rejected deletion is retried on the next scan. */
+    private static void deleteExpiredRevocations(Node node) {
+        node.view().state().forEach(Scope.SWARM, entry -> {
+            boolean own = entry.owner() == node.self().id() && !entry.isTombstone();
+            Revocation revocation = own ? Passports.revocation(entry) : null;
+            if (revocation != null && revocation.untilMillis() <= System.currentTimeMillis()) {
+                var _ = node.delete(entry.keyBytes(), Scope.SWARM, Condition.NONE, Creation.UNTRACED);
+            }
+        });
+    }
+
+    /** Writes a passport request to the data directory. An agent without one cannot be a voter. */
     private static void writeRequest(Config config, Store store) {
-        String folder = config.store().dataDir();
-        if (folder.isEmpty()) {
+        String directory = config.store().dataDir();
+        if (directory.isEmpty()) {
             return;
         }
         try {
-            Path file = Request.of(store.owner(), Node.name(config)).write(Path.of(folder));
-            LOG.log(Logger.Level.INFO, "the agent''s request for a passport is {0}", file);
+            Path file = Request.of(store.owner(), Node.name(config)).write(Path.of(directory));
+            LOG.log(Logger.Level.INFO, "the agent''s passport request is in {0}", file);
         } catch (SwarmFileException e) {
-            LOG.log(Logger.Level.WARNING, "no request for a passport could be written: {0}", e.getMessage());
+            LOG.log(Logger.Level.WARNING, "could not write the passport request: {0}", e.getMessage());
         }
     }
 

@@ -35,12 +35,12 @@ class KeyPlanTest {
     }
 
     @Test
-    void anAgentGetsANewKeyByAnOldOne() {
+    void anAgentDecryptsANewKeyWithAnOldOne() {
         assertEquals(ring(OLD, NEW), sent(added).follow(old));
     }
 
     @Test
-    void anAgentWithTheOldKeyAloneCatchesUpUntilThatIsRemoved() {
+    void anAgentWithOnlyTheOldKeyCatchesUpUntilThatKeyIsRemoved() {
         KeyPlan used = KeyPlan.of(List.of(Keyring.number(NEW), Keyring.number(OLD)), added);
         assertEquals(ring(NEW, OLD), sent(used).follow(old));
         KeyPlan removed = KeyPlan.of(List.of(Keyring.number(NEW)), used);
@@ -49,21 +49,24 @@ class KeyPlanTest {
     }
 
     @Test
-    void aKeyThatThePlanDoesNotKnowIsNewerThanThePlan() {
+    void aKeyringEditedByHandOverridesThePlan() {
         Keyring byHand = ring(OLD, Keyring.generate(RANDOM));
         assertEquals(byHand, added.follow(byHand));
     }
 
     @Test
-    void strangersCannotOpenTheNewKey() {
-        Keyring stranger = Keyring.of("plan", List.of(Keyring.generate(RANDOM)));
-        assertNull(added.items().getLast().open(stranger));
+    void nonMembersCannotDecryptTheNewKey() {
+        Keyring nonMember = Keyring.of("plan", List.of(Keyring.generate(RANDOM)));
+        assertNull(added.items().getLast().open(nonMember));
         assertNull(added.items().getLast().open(Keyring.of("other swarm", List.of(OLD))));
     }
 
-    /** Made by another program after the description of the protocol, with the keys 0 to 31 and 32 to 63. */
+    /**
+     * The fixture was produced by an independent program from the protocol description; its keys are the bytes 0 to 31
+     * and 32 to 63.
+     */
     @Test
-    void aPlanOfTheFirstFormatIsRead() {
+    void readsAPlanInFormatOne() {
         String plan = "0102416b4214c16465666768696a6b6c6d6e6f70717273f225a35e80fa228d87e6"
                 + "4dea5ececeefaa0d91fb2543ffbe6ae42a896df44b305551f713f598186ff64145"
                 + "e15c73bf7a14c100011234";
@@ -80,7 +83,7 @@ class KeyPlanTest {
     }
 
     @Test
-    void whatIsNoPlanIsIgnored() {
+    void rejectsMalformedPlans() {
         assertNull(KeyPlan.read(new byte[0]));
         assertNull(KeyPlan.read(new byte[] {1, 9, 0}));
         assertNull(KeyPlan.read(new byte[] {2, 0, 0}));

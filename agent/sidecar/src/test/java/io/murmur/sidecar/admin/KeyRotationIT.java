@@ -29,15 +29,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A swarm gets another key while it works. */
+/** Key rotation in a running swarm. */
 @Timeout(120)
 class KeyRotationIT {
     private static final int AGENTS = 5;
-    /** Each writer goes round as many keys. */
+    /** The number of keys that each writer cycles through. */
     private static final int KEYS = 50;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private static void await(String what, BooleanSupplier condition) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
@@ -49,7 +49,7 @@ class KeyRotationIT {
 
     private static void awaitAll(RotatingSwarm swarm, int live) {
         await(
-                "all know all",
+                "the agents have met",
                 () -> swarm.agents().stream()
                         .filter(agent -> agent.node().running())
                         .allMatch(agent -> agent.node().view().roster().live() == live));
@@ -59,7 +59,7 @@ class KeyRotationIT {
         return agent.operations().keys().holders().getFirst().numbers();
     }
 
-    /** Waits until all agents have these keys, and each knows it of all others. */
+    /** Waits until every agent reports these keys for every agent. */
     private static void awaitKeys(RotatingSwarm swarm, Integer... keys) {
         List<Integer> wanted = List.of(keys);
         await(
@@ -69,13 +69,13 @@ class KeyRotationIT {
                         .allMatch(holder -> holder.numbers().equals(wanted)));
     }
 
-    /** Returns whether an agent holds the last value of each key that a writer wrote. */
-    private static boolean isWhole(Node node, String writer, int written) {
+    /** Returns whether an agent has a writer's last value for each key. */
+    private static boolean hasAllWrites(Node node, String writer, int written) {
         return IntStream.range(Math.max(0, written - KEYS), written)
                 .allMatch(value -> ("" + value).equals(Party.text(node, writer + value % KEYS)));
     }
 
-    /** Writes at one agent until it is told to stop, and returns how many writes were taken. */
+    /** Writes at one agent until stopped, and returns the number of accepted writes. */
     private static Callable<Integer> writer(Node node, AtomicBoolean stop) {
         return () -> {
             int written = 0;
@@ -90,8 +90,8 @@ class KeyRotationIT {
     }
 
     @Test
-    void nothingIsLostAndNobodyIsSuspectedWhileAllAgentsWrite() throws Exception {
-        try (RotatingSwarm swarm = new RotatingSwarm(folder);
+    void rotationUnderLoadLosesNoWriteAndSuspectsNoAgent() throws Exception {
+        try (RotatingSwarm swarm = new RotatingSwarm(directory);
                 ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < AGENTS; i++) {
                 swarm.start();
@@ -113,8 +113,8 @@ class KeyRotationIT {
                 assertTrue(written > AGENTS, "agent " + i + " wrote " + written);
                 String writer = "agent-" + i + "/";
                 await(
-                        writer + " is whole everywhere",
-                        () -> swarm.agents().stream().allMatch(agent -> isWhole(agent.node(), writer, written)));
+                        writer + " is complete everywhere",
+                        () -> swarm.agents().stream().allMatch(agent -> hasAllWrites(agent.node(), writer, written)));
                 assertEquals(1, new KeyFile(swarm.file(i)).read().size());
                 assertEquals(
                         next, Keyring.number(new KeyFile(swarm.file(i)).read().getFirst()));
@@ -134,7 +134,7 @@ class KeyRotationIT {
         assertEquals(
                 Reason.CUT,
                 assertThrows(OperationException.class, () -> last.remove(old)).reason(),
-                "all seal with it");
+                "all agents encrypt with it");
         last.use(next);
         awaitKeys(swarm, next, old);
         first.remove(old);
@@ -143,8 +143,8 @@ class KeyRotationIT {
     }
 
     @Test
-    void anAgentThatComesBackWithTheOldKeyIsLetInWhileThatIsThere() throws Exception {
-        try (RotatingSwarm swarm = new RotatingSwarm(folder)) {
+    void anAgentWithOnlyTheOldKeyJoinsBeforeThatKeyIsRemoved() throws Exception {
+        try (RotatingSwarm swarm = new RotatingSwarm(directory)) {
             swarm.start();
             swarm.start();
             awaitAll(swarm, 2);
@@ -160,8 +160,8 @@ class KeyRotationIT {
     }
 
     @Test
-    void anAgentThatCannotKeepTheKeyIsNamedBeforeAnythingIsCut() throws Exception {
-        try (RotatingSwarm swarm = new RotatingSwarm(folder)) {
+    void rejectsUsingAKeyThatAnAgentCouldNotSave() throws Exception {
+        try (RotatingSwarm swarm = new RotatingSwarm(directory)) {
             swarm.start();
             Sidecar other = swarm.start();
             awaitAll(swarm, 2);
@@ -175,15 +175,15 @@ class KeyRotationIT {
             assertEquals(
                     List.of("security.keyFile"),
                     other.operations().reload().now().taken());
-            await("it says so", () -> keys.holders().getLast().numbers().contains(next));
+            await("it has published the new key", () -> keys.holders().getLast().numbers().contains(next));
             keys.use(next);
             assertEquals(next, numbers(other).getFirst());
         }
     }
 
     @Test
-    void aKeyByHandIsGivenToAll() throws Exception {
-        try (RotatingSwarm swarm = new RotatingSwarm(folder)) {
+    void distributesAKeyThatWasAddedByHand() throws Exception {
+        try (RotatingSwarm swarm = new RotatingSwarm(directory)) {
             Sidecar first = swarm.start();
             Sidecar other = swarm.start();
             awaitAll(swarm, 2);

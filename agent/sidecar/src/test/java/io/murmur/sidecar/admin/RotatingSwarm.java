@@ -19,18 +19,18 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Real agents, each with a key file of its own. */
+/** Real agents, each with its own key file. {@code TestSwarm} gives all agents one fixed keyring. */
 final class RotatingSwarm implements AutoCloseable {
     private static final String SWARM = Config.DEFAULT.swarm().id();
 
-    private final Path folder;
+    private final Path directory;
     private final String key = Keyring.generate(new SecureRandom());
     private final List<Sidecar> agents = new ArrayList<>();
-    /** Members that anybody took for ill. */
+    /** The members that any agent suspected or declared dead. */
     private final Queue<String> suspected = new ConcurrentLinkedQueue<>();
 
-    RotatingSwarm(Path folder) {
-        this.folder = folder;
+    RotatingSwarm(Path directory) {
+        this.directory = directory;
     }
 
     /** Reads an agent's keys from its file. */
@@ -47,7 +47,7 @@ final class RotatingSwarm implements AutoCloseable {
     }
 
     Path file(int agent) {
-        return folder.resolve("agent-" + agent + ".key");
+        return directory.resolve("agent-" + agent + ".key");
     }
 
     List<Sidecar> agents() {
@@ -58,7 +58,7 @@ final class RotatingSwarm implements AutoCloseable {
         return suspected;
     }
 
-    /** Starts an agent with the keys in its file, or with the first key if it has none. */
+    /** Starts an agent with the keys in its file, or with the initial key if it has no file. */
     Sidecar start() throws Exception {
         int number = agents.size();
         Path file = file(number);
@@ -68,7 +68,7 @@ final class RotatingSwarm implements AutoCloseable {
         String seed = agents.isEmpty()
                 ? ""
                 : "\"127.0.0.1:" + agents.getFirst().node().self().address().port() + '"';
-        // a machine may be so busy that an agent is silent for a while, which is no cut
+        // long probe timeouts, so that a busy machine is not mistaken for a key mismatch
         String yaml = """
                 agent: {name: agent-%d, bind: "127.0.0.1:0", join: [%s]}
                 api: {bind: "127.0.0.1:0", writeWait: 30s}
@@ -76,13 +76,13 @@ final class RotatingSwarm implements AutoCloseable {
                 """.formatted(number, seed);
         Config config = ConfigReader.read("rotating.yaml", yaml, Map.of());
         FileSource source = new FileSource(config, new KeyFile(file));
-        Sidecar started = Sidecar.start(config, source.keyring(config), source, "test", List.of(new Alarm()));
+        Sidecar started = Sidecar.start(config, source.keyring(config), source, "test", List.of(new SuspicionRecorder()));
         agents.add(started);
         return started;
     }
 
-    /** Notes when an agent takes another for ill. */
-    private final class Alarm implements Observer {
+    /** Records suspicions and deaths. */
+    private final class SuspicionRecorder implements Observer {
         @Override
         public void event(Event event) {
             if (event instanceof Event.MemberChanged(var member, @Nullable Status _)

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.dns;
 
+import io.murmur.sidecar.testing.TestSwarm;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Services and members as names of DNS, asked for by sockets and by the resolver {@code dig}. */
+/** The DNS interface, queried over raw sockets and with {@code dig}. */
 @Timeout(60)
 class DnsServerIT {
     private static final int A = 1;
@@ -52,15 +53,16 @@ class DnsServerIT {
     private static final int REFUSED = 5;
     private static final int NXDOMAIN = 3;
 
-    /** So many that their addresses do not fit into a datagram. */
+    /** Enough addresses to overflow a datagram. */
     private static final int MANY = 60;
 
-    private static Sidecar sidecar = start();
+    private static final TestSwarm SWARM = new TestSwarm();
+private static Sidecar sidecar = start();
     private static InetSocketAddress server = server();
 
     private static Sidecar start() {
         StringBuilder text = new StringBuilder("""
-                agent: {name: Ada.example, bind: "127.0.0.1:0"}
+                agent: {name: Ada.example}
                 api: {enabled: false}
                 dns: {bind: "127.0.0.1:0", ttl: 5s}
                 services:
@@ -72,13 +74,7 @@ class DnsServerIT {
         for (int i = 1; i <= MANY; i++) {
             text.append("    - {name: many, id: n%d, address: 127.0.1.%d, port: 1}\n".formatted(i, i));
         }
-        try {
-            Config config = ConfigReader.read("test", text.toString(), Map.of());
-            Keyring keyring = Keyring.of("murmur", List.of(Keyring.generate(new SecureRandom())));
-            return Sidecar.start(config, keyring, "test", List.of());
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
+        return SWARM.start(text.toString());
     }
 
     private static InetSocketAddress server() {
@@ -87,20 +83,20 @@ class DnsServerIT {
         return dns.bound();
     }
 
-    /** Blocks until the agent's own entries are told, which the last one of the configuration shows. */
+    /** Blocks until the configured services are published. */
     @BeforeAll
     static void awaitServices() throws Exception {
-        Eventually.until(() -> ask("sick.service.murmur", A).code() == 0
-                && askByConnection("many.service.murmur", A).answers() == MANY);
+        Eventually.until(() -> query("sick.service.murmur", A).code() == 0
+                && queryOverTcp("many.service.murmur", A).answers() == MANY);
     }
 
     @AfterAll
     static void stop() {
-        sidecar.close();
+        SWARM.close();
     }
 
-    /** The head of an answer. */
-    private record Head(int flags, int answers, int authorities, int bytes) {
+    /** The header of a response, and its length. */
+    private record Header(int flags, int answers, int authorities, int bytes) {
         int code() {
             return flags & 0xF;
         }
@@ -121,26 +117,26 @@ class DnsServerIT {
         return out.toByteArray();
     }
 
-    private static Head head(byte[] answer, int length) {
-        ByteBuffer in = ByteBuffer.wrap(answer, 0, length);
+    private static Header header(byte[] response, int length) {
+        ByteBuffer in = ByteBuffer.wrap(response, 0, length);
         assertEquals(0x0102, in.getShort());
         int flags = in.getShort() & 0xFFFF;
         assertEquals(1, in.getShort());
-        return new Head(flags, in.getShort(), in.getShort(), length);
+        return new Header(flags, in.getShort(), in.getShort(), length);
     }
 
-    private static Head ask(String name, int type) throws IOException {
-        byte[] answer = exchange(server, question(name, type));
-        return head(answer, answer.length);
+    private static Header query(String name, int type) throws IOException {
+        byte[] response = exchange(server, question(name, type));
+        return header(response, response.length);
     }
 
     private static byte[] exchange(InetSocketAddress at, byte[] query) throws IOException {
         try (DatagramSocket socket = new DatagramSocket(0, at.getAddress())) {
             socket.setSoTimeout(10_000);
             socket.send(new DatagramPacket(query, query.length, at));
-            DatagramPacket answer = new DatagramPacket(new byte[4_096], 4_096);
-            socket.receive(answer);
-            return Arrays.copyOf(answer.getData(), answer.getLength());
+            DatagramPacket response = new DatagramPacket(new byte[4_096], 4_096);
+            socket.receive(response);
+            return Arrays.copyOf(response.getData(), response.getLength());
         }
     }
 
@@ -149,7 +145,7 @@ class DnsServerIT {
         return HexFormat.of().formatHex(exchange(server, HexFormat.of().parseHex(query.replace(" ", ""))));
     }
 
-    private static Head askByConnection(String name, int type) throws IOException {
+    private static Header queryOverTcp(String name, int type) throws IOException {
         try (Socket socket = new Socket(server.getAddress(), server.getPort())) {
             byte[] question = question(name, type);
             byte[] framed = ByteBuffer.allocate(2 + question.length)
@@ -158,30 +154,30 @@ class DnsServerIT {
                     .array();
             socket.getOutputStream().write(framed);
             DataInputStream in = new DataInputStream(socket.getInputStream());
-            byte[] answer = new byte[in.readUnsignedShort()];
-            in.readFully(answer);
-            return head(answer, answer.length);
+            byte[] response = new byte[in.readUnsignedShort()];
+            in.readFully(response);
+            return header(response, response.length);
         }
     }
 
     @Test
-    void namesHaveTheRecordsOfTheirKind() throws IOException {
-        assertEquals(1, ask("web.service.murmur", A).answers());
-        assertEquals(1, ask("WEB.Service.Murmur", AAAA).answers());
-        assertEquals(2, ask("web.service.murmur", SRV).answers());
-        assertEquals(2, ask("_web._tcp.service.murmur", SRV).answers());
-        assertEquals(1, ask("ada.example.member.murmur", A).answers());
-        assertEquals(1, ask("7f000001.addr.murmur", A).answers());
-        assertEquals(1, ask("murmur", SOA).answers());
+    void resolvesServicesMembersAndAddresses() throws IOException {
+        assertEquals(1, query("web.service.murmur", A).answers());
+        assertEquals(1, query("WEB.Service.Murmur", AAAA).answers());
+        assertEquals(2, query("web.service.murmur", SRV).answers());
+        assertEquals(2, query("_web._tcp.service.murmur", SRV).answers());
+        assertEquals(1, query("ada.example.member.murmur", A).answers());
+        assertEquals(1, query("7f000001.addr.murmur", A).answers());
+        assertEquals(1, query("murmur", SOA).answers());
     }
 
     @Test
-    void whatIsNotThereIsSaidWithAnAuthority() throws IOException {
-        assertEquals(new Head(0x8503, 0, 1, ask("nobody.member.murmur", A).bytes()), ask("nobody.member.murmur", A));
+    void negativeResponsesCarryAnSoaRecord() throws IOException {
+        assertEquals(new Header(0x8503, 0, 1, query("nobody.member.murmur", A).bytes()), query("nobody.member.murmur", A));
         for (String name : List.of("no.service.murmur", "x.addr.murmur", "else.murmur")) {
-            Head head = ask(name, A);
-            assertEquals(NXDOMAIN, head.code(), name);
-            assertEquals(1, head.authorities(), name);
+            Header header = query(name, A);
+            assertEquals(NXDOMAIN, header.code(), name);
+            assertEquals(1, header.authorities(), name);
         }
         for (String name : List.of(
                 "example.member.murmur",
@@ -190,44 +186,44 @@ class DnsServerIT {
                 "_udp.service.murmur",
                 "service.murmur",
                 "murmur")) {
-            Head head = ask(name, A);
-            assertEquals(0, head.code(), name);
-            assertEquals(0, head.answers(), name);
-            assertEquals(1, head.authorities(), name);
+            Header header = query(name, A);
+            assertEquals(0, header.code(), name);
+            assertEquals(0, header.answers(), name);
+            assertEquals(1, header.authorities(), name);
         }
     }
 
     @Test
-    void theNextAnswerShowsAChange() throws Exception {
+    void theNextResponseReflectsAChange() throws Exception {
         Services services = sidecar.services();
         services.register(ServiceSpec.read("db", "{port: 1}")).join();
-        assertEquals(1, ask("db.service.murmur", A).answers());
+        assertEquals(1, query("db.service.murmur", A).answers());
 
         services.register(ServiceSpec.read("db", "{port: 1, address: '::1'}")).join();
-        assertEquals(0, ask("db.service.murmur", A).answers());
+        assertEquals(0, query("db.service.murmur", A).answers());
 
         Objects.requireNonNull(services.deregister("db")).join();
-        assertEquals(NXDOMAIN, ask("db.service.murmur", AAAA).code());
+        assertEquals(NXDOMAIN, query("db.service.murmur", AAAA).code());
     }
 
     @Test
     void otherZonesAreRefused() throws IOException {
-        assertEquals(REFUSED, ask("localhost", A).code());
-        assertEquals(REFUSED, ask("notmurmur", A).code());
+        assertEquals(REFUSED, query("localhost", A).code());
+        assertEquals(REFUSED, query("notmurmur", A).code());
     }
 
     @Test
-    void aLongAnswerIsCutAndWholeByConnection() throws IOException {
-        Head cut = ask("many.service.murmur", A);
+    void aLargeResponseIsTruncatedOverUdpAndCompleteOverTcp() throws IOException {
+        Header cut = query("many.service.murmur", A);
         assertTrue(cut.truncated());
         assertTrue(cut.bytes() <= 512 && cut.answers() == 29, cut.toString());
-        Head whole = askByConnection("many.service.murmur", A);
+        Header whole = queryOverTcp("many.service.murmur", A);
         assertEquals(MANY, whole.answers());
         assertTrue(!whole.truncated());
     }
 
     @Test
-    void anAskerThatDoesNotReadIsServedOnlyAsFarAsItsSocketTakes() throws Exception {
+    void appliesBackpressureToAClientThatDoesNotRead() throws Exception {
         int questions = 20_000;
         byte[] question = question("many.service.murmur", A);
         ByteBuffer all = ByteBuffer.allocate(questions * (2 + question.length));
@@ -245,16 +241,16 @@ class DnsServerIT {
             });
             // One thread serves both sockets, so each of these gives the connection a turn.
             for (int turn = 0; turn < 200; turn++) {
-                assertEquals(REFUSED, ask("localhost", A).code());
+                assertEquals(REFUSED, query("localhost", A).code());
             }
             long unread = found() - before;
 
             DataInputStream in = new DataInputStream(socket.getInputStream());
             for (int i = 0; i < questions; i++) {
-                byte[] answer = in.readNBytes(in.readUnsignedShort());
-                assertEquals(MANY, head(answer, answer.length).answers());
+                byte[] response = in.readNBytes(in.readUnsignedShort());
+                assertEquals(MANY, header(response, response.length).answers());
             }
-            assertTrue(unread < questions, "all answers waited in the agent's memory");
+            assertTrue(unread < questions, "all responses waited in the agent's memory");
         }
     }
 
@@ -263,26 +259,26 @@ class DnsServerIT {
     }
 
     @Test
-    void nonsenseIsNoEndOfTheServer() throws IOException {
+    void survivesMalformedDatagrams() throws IOException {
         try (DatagramSocket socket = new DatagramSocket(0, server.getAddress())) {
             for (int length : new int[] {0, 3, 12, 40}) {
                 socket.send(new DatagramPacket(new byte[length], length, server));
             }
         }
-        assertEquals(1, ask("web.service.murmur", A).answers());
+        assertEquals(1, query("web.service.murmur", A).answers());
     }
 
     @Test
-    void aQuestionIsRepeatedByteForByte() throws IOException {
+    void echoesTheQuestionByteForByte() throws IOException {
         for (char odd : new char[] {'.', 0xFC, 0}) {
             byte[] query = question("adaXexample.member.murmur", A);
             query[16] = (byte) odd;
 
-            byte[] answer = exchange(server, query);
+            byte[] response = exchange(server, query);
 
-            assertEquals(NXDOMAIN, head(answer, answer.length).code());
+            assertEquals(NXDOMAIN, header(response, response.length).code());
             assertArrayEquals(
-                    Arrays.copyOfRange(query, 12, query.length), Arrays.copyOfRange(answer, 12, query.length));
+                    Arrays.copyOfRange(query, 12, query.length), Arrays.copyOfRange(response, 12, query.length));
         }
     }
 
@@ -301,28 +297,21 @@ class DnsServerIT {
 
     @Test
     void theZoneHasANameServerAndIsNotTransferred() throws IOException {
-        assertEquals(1, ask("murmur", NS).answers());
-        assertEquals(1, ask("ns.murmur", A).answers());
-        assertEquals(REFUSED, askByConnection("murmur", AXFR).code());
+        assertEquals(1, query("murmur", NS).answers());
+        assertEquals(1, query("ns.murmur", A).answers());
+        assertEquals(REFUSED, queryOverTcp("murmur", AXFR).code());
     }
 
     @Test
-    void anAgentThatHasNotJoinedDeniesNothing() throws Exception {
+    void anAgentThatHasNotJoinedFailsInsteadOfDenyingAName() throws Exception {
         try (DatagramSocket silent = new DatagramSocket(0, server.getAddress());
-                Sidecar joining = Sidecar.start(
-                        ConfigReader.read("test", """
-                                agent: {bind: "127.0.0.1:0", join: ["127.0.0.1:%d"]}
-                                api: {bind: "127.0.0.1:0"}
-                                dns: {bind: "127.0.0.1:0"}
-                                """.formatted(silent.getLocalPort()), Map.of()),
-                        Keyring.of("murmur", List.of(Keyring.generate(new SecureRandom()))),
-                        "test",
-                        List.of())) {
-            byte[] answer = exchange(Objects.requireNonNull(joining.dns()).bound(), question("web.service.murmur", A));
+                TestSwarm other = new TestSwarm()) {
+            Sidecar joining = other.start("{agent: {join: ['127.0.0.1:%d']}, dns: {bind: '127.0.0.1:0'}}".formatted(silent.getLocalPort()));
+            byte[] response = exchange(Objects.requireNonNull(joining.dns()).bound(), question("web.service.murmur", A));
             URI targets = URI.create("http://127.0.0.1:%d/v1/targets"
                     .formatted(Objects.requireNonNull(joining.api()).bound().getPort()));
 
-            assertEquals(SERVFAIL, head(answer, answer.length).code());
+            assertEquals(SERVFAIL, header(response, response.length).code());
             assertEquals(503, ((HttpURLConnection) targets.toURL().openConnection()).getResponseCode());
         }
     }
@@ -334,13 +323,13 @@ class DnsServerIT {
                 Program.onThePath("dig"), "-b", "127.0.0.1", "@127.0.0.1", "-p", Integer.toString(server.getPort())));
         command.addAll(List.of(words));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), said);
-        return said;
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        return output;
     }
 
     @Test
-    void digUnderstandsEveryAnswer() throws Exception {
+    void digParsesEveryResponse() throws Exception {
         assertEquals("127.0.0.1\n", dig("+short", "web.service.murmur"));
         assertEquals("::1\n", dig("+short", "AAAA", "web.service.murmur"));
         List<String> places =
@@ -348,7 +337,7 @@ class DnsServerIT {
         assertEquals(2, places.size());
         assertTrue(places.stream().allMatch(place -> place.startsWith("1 1 ")), "equally near: " + places);
         assertTrue(String.join(",", places).contains("8080 7f000001.addr.murmur."), places.toString());
-        assertEquals(MANY, dig("+short", "many.service.murmur").lines().count()); // it comes again by a connection
+        assertEquals(MANY, dig("+short", "many.service.murmur").lines().count()); // dig retries over TCP
         String whole = dig("+norecurse", "web.service.murmur");
         assertTrue(whole.contains("status: NOERROR") && whole.contains("EDNS: version: 0"), whole);
         assertTrue(whole.contains("\t5\tIN\tA\t127.0.0.1"), whole);

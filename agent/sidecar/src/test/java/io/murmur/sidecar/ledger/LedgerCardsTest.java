@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Agents of neighbouring releases find each other's ledger by this entry. */
+/** Agents of adjacent releases discover each other's ledger nodes through this entry. */
 class LedgerCardsTest {
     private static final byte[] WRITTEN =
             HexFormat.of().parseHex("03616461020c6164617e30311c3132372e302e302e313a3739343804657504306104000402026d");
@@ -20,7 +20,7 @@ class LedgerCardsTest {
             new AgentCard(new LedgerPeer("ada~01", "127.0.0.1:7948"), "eu", "0a", List.of(0, 2), List.of("m"));
 
     @Test
-    void anEntryOfVersionOneIsReadAndWritten() {
+    void encodesAndDecodesFormatOne() {
         Bytes card = Bytes.of(AgentCard.FORMAT.encode(CARD));
         assertEquals("murmur/ledger/card", LedgerGossip.CARD);
         assertEquals(Bytes.of(WRITTEN), LedgerCards.encode("ada", card));
@@ -28,7 +28,7 @@ class LedgerCardsTest {
     }
 
     @Test
-    void anEntryWithoutACardIsIgnored() {
+    void ignoresAnEntryWithoutAMemberRecord() {
         for (int length = 0; length <= 4; length++) {
             assertEquals(Optional.empty(), LedgerCards.decode(Arrays.copyOf(WRITTEN, length), true));
         }

@@ -27,7 +27,7 @@ class HealthProbeTest {
     }
 
     @Test
-    void anAnswerOfHttpCountsByItsStatusAndIsNotFollowed() throws Exception {
+    void anHttpCheckPassesOnlyOn2xxAndFollowsNoRedirect() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         AtomicInteger status = new AtomicInteger(204);
         AtomicInteger followed = new AtomicInteger();
@@ -57,7 +57,7 @@ class HealthProbeTest {
     }
 
     @Test
-    void aServerThatDoesNotAnswerEndsWithItsTime() throws Exception {
+    void aSilentServerFailsAnHttpCheckButPassesATcpCheck() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             String check = "http: 'http://127.0.0.1:%d/', within: 200ms".formatted(silent.getLocalPort());
             assertFalse(run(check).healthy());
@@ -77,7 +77,7 @@ class HealthProbeTest {
     }
 
     @Test
-    void aCommandGetsWordsAndNoShell() throws Exception {
+    void aCommandRunsWithoutAShell() throws Exception {
         Path made = folder.resolve("made");
         assertEquals(CheckResult.HEALTHY, run("command: [/bin/sh, -c, 'test $MURMUR_SERVICE:$MURMUR_PORT = web:80']"));
         assertEquals(CheckResult.no("ends with code 1"), run("command: [/bin/false, '; touch " + made + "']"));

@@ -1,5 +1,7 @@
 package io.murmur.sidecar.service;
 
+import org.junit.jupiter.api.AfterEach;
+import io.murmur.sidecar.testing.TestSwarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,28 +25,27 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What an agent writes by itself stays while the agent lives, and leaves nothing behind when it is gone for good. */
+/** An agent's own entries are renewed while it lives, and removed once it is gone. */
 @Timeout(90)
 class LeftoversIT {
     private static final Services.Search ANY = new Services.Search(List.of(), true, false, 10);
 
-    private final Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
+    private final TestSwarm swarm = new TestSwarm();
 
-    /** Starts an agent that remembers deletions for seconds, so that leases are short. */
-    private Sidecar start(String topology, String seed) throws Exception {
-        String yaml = """
+    @AfterEach
+    void stop() {
+        swarm.close();
+    }
+
+    /** Starts an agent whose tombstone retention is seconds, so that TTLs are short. */
+    private Sidecar start(String topology) {
+return swarm.start( """
                 swarm: {topology: %s}
-                agent: {bind: "127.0.0.1:0", join: [%s], tags: {role: db}}
-                api: {bind: "127.0.0.1:0"}
+                agent: {tags: {role: db}}
                 gossip: {driftMax: 1s, tombstone: 8s, interval: 50ms, quietIntervalMax: 500ms}
                 membership: {probeInterval: 100ms, probeTimeout: 50ms, awarenessMax: 1, suspicionFactorMax: 2}
                 tree: {groupMax: 4, groupMin: 2, report: 200ms, vanished: 1s, orphan: 2s}
-                """.formatted(topology, seed);
-        return Sidecar.start(ConfigReader.read("it.yaml", yaml, Map.of()), keyring, "test", List.of());
-    }
-
-    private static String address(Sidecar of) {
-        return "127.0.0.1:" + of.node().self().address().port();
+                """.formatted(topology));
     }
 
     private static List<Entry> entries(Sidecar at, long owner) {
@@ -63,19 +64,19 @@ class LeftoversIT {
     }
 
     @Test
-    void nothingStaysOfAnAgentThatLeftAndItsEventIsToldOnce() throws Exception {
-        try (Sidecar ada = start("flat", "");
-                Sidecar _ = start("flat", address(ada)); // an agent that is alone deletes nothing
-                Events events = Requests.to(ada).events("/v1/events", null)) {
+    void removesTheEntriesOfAnAgentThatLeftAndDeliversItsEventOnce() throws Exception {
+        Sidecar ada = start("flat");
+        start("flat"); // an isolated agent deletes nothing
+        try (Events events = Requests.to(ada).events("/v1/events", null)) {
             assertEquals("ready", events.next().name());
             Services services = ada.services();
-            Sidecar ben = start("flat", address(ada));
+            Sidecar ben = start("flat");
             long id = ben.node().self().id();
             send(ben, "first");
             assertTrue(events.next().data().contains("first"));
             Eventually.until(() -> !services.tags(id).isEmpty());
 
-            ben.leave();
+            swarm.leave(ben);
 
             Eventually.until(() -> entries(ada, id).isEmpty());
             Eventually.until(() -> services.tags(id).isEmpty());
@@ -85,8 +86,8 @@ class LeftoversIT {
     }
 
     @Test
-    void inATreeAServiceHasALeaseThatItsAgentRenews() throws Exception {
-        try (Sidecar ada = start("hierarchical", "")) {
+    void renewsAServiceInATreeBeforeItExpires() throws Exception {
+        Sidecar ada = start("hierarchical");
             Services services = ada.services();
             Entry first = assertInstanceOf(
                             Outcome.Written.class,
@@ -98,6 +99,5 @@ class LeftoversIT {
             Eventually.until(() -> services.find("web", ANY).getFirst().version() > first.version());
 
             assertTrue(Version.millis(services.find("web", ANY).getFirst().version()) < endMillis);
-        }
     }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nothing is sent here. In place of another machine there is an address that is taken for none of this one. */
+/** Sends no traffic. A loopback address that the test treats as non-local stands in for another host. */
 class ReachTest {
     private static final Reach REACH =
             new Reach(List.of("127.0.0.3"), address -> address.getHostAddress().equals("127.0.0.1"));
@@ -31,7 +31,7 @@ class ReachTest {
                 "ttl: 5s",
                 "every: 5s"
             })
-    void thisMachineAndAllowedHostsAreReached(String text) throws ConfigException {
+    void allowsThisHostAndListedHosts(String text) throws ConfigException {
         assertNull(REACH.refusal(check(text)));
     }
 
@@ -43,17 +43,17 @@ class ReachTest {
                 "http: 'http://[::ffff:127.0.0.2]/'",
                 "tcp: '[::1]:80'"
             })
-    void nothingElseIs(String text) throws ConfigException {
+    void rejectsOtherHosts(String text) throws ConfigException {
         String host = check(text).host();
         assertEquals(
-                "checks reach only addresses of this machine, and hosts in services.reach, which has no " + host,
+                "a check may contact only this host and those in services.reach, not " + host,
                 REACH.refusal(check(text)));
     }
 
     @Test
-    void commandsComeOnlyFromTheFile() throws ConfigException {
+    void rejectsCommandChecks() throws ConfigException {
         assertEquals(
-                "commands come only from the configuration file, in services.register",
+                "command checks are accepted only from the configuration file, in services.register",
                 REACH.refusal(check("command: [/bin/true]")));
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sidecar.service;
 
+import io.murmur.sidecar.testing.TestSwarm;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -35,41 +36,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Services and tags of real agents, as their applications use them. */
+/** Services and tags on real agents, through the HTTP API. */
 @Timeout(60)
 class ServicesIT {
-    private static final HostPort ANY = new HostPort("127.0.0.1", 0);
-
-    private final Keyring keyring = Keyring.of("it", List.of(Keyring.generate(new SecureRandom())));
-    private final List<Sidecar> swarm = new ArrayList<>();
+    private final TestSwarm swarm = new TestSwarm();
 
     @AfterEach
     void stop() {
-        swarm.forEach(Sidecar::close);
+        swarm.close();
     }
 
-    private Requests join(String zone, Tags tags) throws Exception {
-        List<HostPort> seeds = swarm.isEmpty()
-                ? List.of()
-                : List.of(new HostPort(
-                        "127.0.0.1", swarm.getFirst().node().self().address().port()));
-        Config base = Config.DEFAULT;
-        Config.Api api = base.api();
-        Config config = base.with(new Config.Agent(
-                        "agent-" + swarm.size(),
-                        zone,
-                        ANY,
-                        "",
-                        seeds,
-                        base.agent().leave(),
-                        tags))
-                .with(new Config.Api(true, ANY, false, api.bodyMax(), api.writeWait(), 16, 8, api.heartbeat()));
-        Sidecar sidecar = Sidecar.start(config, keyring, "test", List.of());
-        swarm.add(sidecar);
-        return Requests.to(sidecar);
+    private Requests join(String zone, String tags) {
+        return Requests.to(swarm.start(
+                "{agent: {zone: '%s', tags: {%s}}, api: {watchHistory: 16, watchersMax: 8}}".formatted(zone, tags)));
     }
 
-    /** Follows a service until it is as wanted. */
+    /** Watches a service until its instances match. */
     private static List<InstanceDocument> await(Requests agent, String path, Predicate<List<InstanceDocument>> wanted)
             throws IOException, InterruptedException {
         try (Events events = agent.events("/v1/services/" + path, null)) {
@@ -83,39 +65,39 @@ class ServicesIT {
 
     private static InstanceDocument register(Requests agent, String name, String body)
             throws IOException, InterruptedException {
-        HttpResponse<String> answer = agent.put("/v1/services/" + name, body);
-        assertEquals(200, answer.statusCode(), answer.body());
-        return Json.read(answer.body(), InstanceDocument.class);
+        HttpResponse<String> response = agent.put("/v1/services/" + name, body);
+        assertEquals(200, response.statusCode(), response.body());
+        return Json.read(response.body(), InstanceDocument.class);
     }
 
     @Test
-    void aServiceIsFoundByOthersWhileItsPortAnswers() throws Exception {
-        Requests ada = join("", Tags.NONE);
-        Requests ben = join("", Tags.NONE);
+    void othersFindAServiceOnlyWhileItsPortAcceptsConnections() throws Exception {
+        Requests ada = join("", "");
+        Requests ben = join("", "");
         try (ServerSocket web = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             int port = web.getLocalPort();
             String body = "{\"port\":%d,\"check\":{\"tcp\":\"127.0.0.1:%d\",\"every\":\"1s\"}}".formatted(port, port);
-            InstanceDocument told = register(ada, "web", body);
-            assertTrue(told.healthy(), told.toString());
+            InstanceDocument registered = register(ada, "web", body);
+            assertTrue(registered.healthy(), registered.toString());
             List<InstanceDocument> found = await(ben, "web/watch", some -> !some.isEmpty());
-            assertEquals(List.of(told), found);
-            assertEquals("127.0.0.1", told.address());
-            assertEquals(port, told.port());
+            assertEquals(List.of(registered), found);
+            assertEquals("127.0.0.1", registered.address());
+            assertEquals(port, registered.port());
         }
         await(ben, "web/watch", List::isEmpty);
-        List<InstanceDocument> sick = await(ben, "web/watch?health=any", some -> true);
-        assertFalse(sick.getFirst().healthy());
-        assertTrue(String.valueOf(sick.getFirst().reason()).contains("refused"), sick.toString());
+        List<InstanceDocument> unhealthy = await(ben, "web/watch?health=any", some -> true);
+        assertFalse(unhealthy.getFirst().healthy());
+        assertTrue(String.valueOf(unhealthy.getFirst().reason()).contains("refused"), unhealthy.toString());
     }
 
     @Test
-    void aServiceOfADeadAgentIsGoneAndOneThatIsTakenBackToo() throws Exception {
-        Requests ada = join("", Tags.NONE);
-        Requests ben = join("", Tags.NONE);
+    void omitsDeregisteredServicesAndThoseOfDeadAgents() throws Exception {
+        Requests ada = join("", "");
+        Requests ben = join("", "");
         register(ada, "web", "{port: 80}");
         register(ben, "web", "{\"port\":81,\"id\":\"second\"}");
         await(ada, "web/watch", some -> some.size() == 2);
-        swarm.getLast().node().kill();
+        swarm.agents().getLast().node().kill();
         assertEquals(
                 80, await(ada, "web/watch", some -> some.size() == 1).getFirst().port());
         assertEquals(204, ada.delete("/v1/services/web").statusCode());
@@ -124,10 +106,10 @@ class ServicesIT {
     }
 
     @Test
-    void theNearestComesFirstAndTagsChoose() throws Exception {
-        Requests ada = join("eu/1a", new Tags(Map.of("role", "db")));
-        Requests ben = join("us/1a", new Tags(Map.of("role", "worker")));
-        Requests cleo = join("eu/1b", new Tags(Map.of("role", "worker")));
+    void ordersByDistanceAndFiltersByTags() throws Exception {
+        Requests ada = join("eu/1a", "role: db");
+        Requests ben = join("us/1a", "role: worker");
+        Requests cleo = join("eu/1b", "role: worker");
         register(ben, "web", "{\"port\":81}");
         register(cleo, "web", "{\"port\":82,\"tags\":{\"version\":\"2\"}}");
         List<InstanceDocument> both = await(ada, "web/watch", some -> some.size() == 2);
@@ -156,7 +138,7 @@ class ServicesIT {
 
     @Test
     void aServiceWithATtlNeedsHeartbeats() throws Exception {
-        Requests ada = join("", Tags.NONE);
+        Requests ada = join("", "");
         assertTrue(
                 register(ada, "job", "{\"port\":80,\"check\":{\"ttl\":\"1s\"}}").healthy());
         await(ada, "job/watch", List::isEmpty);
@@ -168,29 +150,23 @@ class ServicesIT {
     }
 
     @Test
-    void aServiceIsKeptWhenItsAgentStartsAgain(@TempDir Path folder) throws Exception {
-        Config config = ConfigReader.read("test", """
-                agent: {bind: "127.0.0.1:0"}
-                api: {bind: "127.0.0.1:0"}
-                store: {dataDir: "%s"}
-                """.formatted(folder), Map.of());
-        Sidecar first = Sidecar.start(config, keyring, "test", List.of());
+    void aRegistrationSurvivesARestart(@TempDir Path directory) throws Exception {
+        Config config = swarm.config("store: {dataDir: '%s'}".formatted(directory));
+        Sidecar first = swarm.start(config);
         register(Requests.to(first), "web", "{\"port\":80,\"check\":{\"ttl\":\"1m\"}}");
         register(Requests.to(first), "silent", "{port: 80, check: {ttl: 1s}}");
         await(Requests.to(first), "silent/watch", List::isEmpty);
-        first.leave();
-        try (Sidecar second = Sidecar.start(config, keyring, "test", List.of())) {
-            Requests again = Requests.to(second);
+        swarm.leave(first);
+        Requests again = Requests.to(swarm.start(config));
             assertEquals(1, await(again, "web/watch", some -> !some.isEmpty()).size());
             HttpRequest.Builder beat = again.request("/v1/services/web/beat").POST(BodyPublishers.noBody());
             assertEquals(204, again.send(beat).statusCode());
             assertEquals(List.of(), await(again, "silent/watch", some -> true), "a restart is no heartbeat");
-        }
     }
 
     @Test
-    void whatMakesNoSenseOrReachesTooFarIsRefused() throws Exception {
-        Requests ada = join("", Tags.NONE);
+    void rejectsInvalidRegistrationsAndCommandChecks() throws Exception {
+        Requests ada = join("", "");
         assertProblem(400, ada.put("/v1/services/web", "{}"));
         assertProblem(400, ada.put("/v1/services/web", "{\"port\":80,\"prot\":1}"));
         assertProblem(400, ada.put("/v1/services/Web", "{\"port\":80}"));
@@ -203,7 +179,7 @@ class ServicesIT {
 
     @Test
     void prometheusGetsTargets() throws Exception {
-        Requests ada = join("", new Tags(Map.of("rack", "r7", "a.b", "of the agent")));
+        Requests ada = join("", "rack: r7, a.b: of the agent");
         register(ada, "web", "{\"port\":81,\"tags\":{\"a.b\":\"c\"}}");
         String targets = ada.get("/v1/targets?service=web").body();
         assertTrue(targets.contains("\"__meta_murmur_tag_rack\":\"r7\""), targets);
@@ -213,8 +189,8 @@ class ServicesIT {
     }
 
     @Test
-    void aSlowCheckTellsItsReasonAndRegisteringAgainKeepsIt() throws Exception {
-        Requests ada = join("", Tags.NONE);
+    void registeringAgainKeepsTheResultOfASlowCheck() throws Exception {
+        Requests ada = join("", "");
         HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         web.start();
         try {
@@ -232,8 +208,8 @@ class ServicesIT {
     }
 
     @Test
-    void aRefusedChangeLeavesTheServiceAsItWas() throws Exception {
-        Requests ada = join("", Tags.NONE);
+    void aRejectedWriteRollsBackTheRegistration() throws Exception {
+        Requests ada = join("", "");
         register(ada, "web", "{port: 80, check: {ttl: 1m}}");
         String tooLong = "http://127.0.0.1:" + ada.address().getPort() + "/" + "x".repeat(17_000);
 

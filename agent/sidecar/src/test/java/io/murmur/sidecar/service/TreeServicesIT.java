@@ -1,5 +1,6 @@
 package io.murmur.sidecar.service;
 
+import io.murmur.sidecar.testing.TestSwarm;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,33 +27,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** In a tree of several groups no agent sees the members of all others, and finds services of live ones all the same. */
+/** In a tree no agent sees the members of other groups, yet lookups return only the services of live agents. */
 @Timeout(300)
 class TreeServicesIT {
     private static final int AGENTS = 8;
     private static final int GROUP_MAX = 4;
     private static final Search ANY = new Search(List.of(), false, false, 10);
 
-    private final Keyring keyring = Keyring.of("murmur", List.of(Keyring.generate(new SecureRandom())));
-    private final List<Sidecar> swarm = new ArrayList<>();
+    private final TestSwarm swarm = new TestSwarm();
 
     @AfterEach
     void stop() {
-        swarm.forEach(Sidecar::close);
-    }
-
-    private void start() throws Exception {
-        String seed = swarm.isEmpty()
-                ? ""
-                : "\"127.0.0.1:%d\""
-                        .formatted(swarm.getFirst().node().self().address().port());
-        Config config = ConfigReader.read("test", """
-                swarm: {topology: hierarchical}
-                tree: {groupMax: 4, groupMin: 2}
-                agent: {name: agent-%d, bind: "127.0.0.1:0", join: [%s]}
-                api: {enabled: false}
-                """.formatted(swarm.size(), seed), Map.of());
-        swarm.add(Sidecar.start(config, keyring, "test", List.of()));
+        swarm.close();
     }
 
     private synchronized void await(String what, BooleanSupplier condition) throws InterruptedException {
@@ -61,7 +47,7 @@ class TreeServicesIT {
             assertTrue(
                     System.nanoTime() - end < 0,
                     () -> "never: " + what
-                            + swarm.stream()
+                            + swarm.agents().stream()
                                     .map(one -> "\n" + one.node().view().tree())
                                     .toList());
             TimeUnit.MILLISECONDS.timedWait(this, 50);
@@ -72,7 +58,7 @@ class TreeServicesIT {
         return requireNonNull(one.node().view().leadership()).group();
     }
 
-    /** Whether an agent has come into a group that is whole, and is led. */
+    /** Returns whether an agent is in a group of legal size that is attached to the tree. */
     private static boolean settled(Sidecar one) {
         TreeView tree = one.node().view().tree();
         return tree != null
@@ -88,15 +74,17 @@ class TreeServicesIT {
     /** Two agents of different groups. */
     private record Apart(Sidecar seeker, Sidecar owner) {}
 
-    /** Starts a tree, and has a service of the group that comes first by its size found in another one. */
+    /**
+     * Starts a tree, registers a service in the group that sorts first by size, and waits until another group finds it.
+     */
     private Apart register(Comparator<Integer> bySize) throws Exception {
         for (int i = 0; i < AGENTS; i++) {
-            start();
+             swarm.start("{swarm: {topology: hierarchical}, tree: {groupMax: 4, groupMin: 2}, api: {enabled: false}}");
         }
-        await("groups form", () -> swarm.stream().allMatch(TreeServicesIT::settled));
+        await("groups form", () -> swarm.agents().stream().allMatch(TreeServicesIT::settled));
         Sidecar owner = Collections.min(
-                swarm, Comparator.comparing(one -> one.node().view().roster().live(), bySize));
-        Sidecar seeker = swarm.stream()
+                swarm.agents(), Comparator.comparing(one -> one.node().view().roster().live(), bySize));
+        Sidecar seeker = swarm.agents().stream()
                 .filter(other -> group(other) != group(owner))
                 .findFirst()
                 .orElseThrow();
@@ -115,10 +103,10 @@ class TreeServicesIT {
         await("the service is gone", () -> found(two.seeker).isEmpty());
     }
 
-    /** The smallest group has two members as a rule, and has no leader after the death of one. */
+    /** The smallest group usually has two members, so it loses its quorum when one dies. */
     @Test
     @Tag("campaign")
-    void aServiceIsGoneThoughNoLeaderIsLeftToTellIt() throws Exception {
+    void aServiceTimesOutWhenNoLeaderReportsItsAgentDead() throws Exception {
         Apart two = register(Comparator.naturalOrder());
         two.owner.node().kill();
         await("the service is gone", () -> found(two.seeker).isEmpty());
@@ -126,16 +114,16 @@ class TreeServicesIT {
 
     @Test
     @Tag("campaign")
-    void aGroupGivesSignsOfLifeUntilAllOfItDies() throws Exception {
+    void heartbeatsKeepAServiceAliveUntilItsWholeGroupDies() throws Exception {
         Apart two = register(Comparator.naturalOrder());
         Set<Long> versions = new HashSet<>();
-        await("four signs of life", () -> {
+        await("four heartbeats", () -> {
             List<Instance> found = two.seeker.services().find("web", ANY);
             assertEquals(1, found.size());
             versions.add(found.getFirst().version());
             return versions.size() > 4;
         });
-        swarm.stream()
+        swarm.agents().stream()
                 .filter(one -> group(one) == group(two.owner))
                 .toList()
                 .forEach(one -> one.node().kill());

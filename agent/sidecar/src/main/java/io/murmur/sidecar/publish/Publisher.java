@@ -1,0 +1,137 @@
+package io.murmur.sidecar.publish;
+
+import io.murmur.config.Config;
+import io.murmur.protocol.agent.EntryDraft;
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.OwnedName;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.sidecar.node.Condition;
+import io.murmur.sidecar.node.Creation;
+import io.murmur.sidecar.node.Node;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reconciles this agent's entries with their desired values. Each feature has its own publisher for its own names.
+ * Thread-safe; no method blocks.
+ *
+ * <p>A returned future completes with the outcome of the write, or with null if no write was needed.
+ */
+public final class Publisher {
+    private static final Desired ABSENT = new Desired(null, Lifetime.FOREVER);
+
+    private final Node node;
+    private final Map<String, Slot> slots = new HashMap<>();
+
+    /** @param value null if the entry should not exist */
+    private record Desired(@Nullable Bytes value, Lifetime lifetime) {}
+
+    /** The desired state of an entry, and the latest attempt to write it. */
+    private record Slot(Desired desired, CompletableFuture<@Nullable Outcome> write) {}
+
+    public Publisher(Node node) {
+        this.node = node;
+    }
+
+    /**
+     * Returns the lifetime of an entry that must not outlive its agent. In a flat swarm it expires when the agent dies. In
+     * a tree only the agent's own group sees that, so the entry has a TTL instead.
+     */
+    public static Lifetime ephemeral(Config config, Duration treeTtl) {
+        return config.hierarchical() ? new Lifetime(treeTtl.toMillis(), false) : new Lifetime(0, true);
+    }
+
+    /** Sets the desired value of an entry. Writes only if the entry differs, or if half of its TTL has passed. */
+    public synchronized CompletableFuture<@Nullable Outcome> publish(String name, Bytes value, Lifetime lifetime) {
+        return update(name, new Desired(value, lifetime), false);
+    }
+
+    /** Like {@link #publish}, but gives an unchanged entry a new version too, unless that write is already in flight. */
+    public synchronized CompletableFuture<@Nullable Outcome> republish(String name, Bytes value, Lifetime lifetime) {
+        return update(name, new Desired(value, lifetime), true);
+    }
+
+    /** Deletes an entry if it exists, including one that an earlier run of the agent published. */
+    public synchronized CompletableFuture<@Nullable Outcome> withdraw(String name) {
+        return update(name, ABSENT, false);
+    }
+
+    /** Retries rejected writes, restores entries that were changed or deleted, and renews those past half of their TTL. */
+    public synchronized void reconcile() {
+        Map.copyOf(slots).forEach((name, slot) -> {
+            var _ = update(name, slot.desired, false);
+        });
+    }
+
+    /** Gives up to {@code limit} published entries whose names start with {@code prefix} a new version. */
+    public synchronized void renew(String prefix, int limit) {
+        Map.copyOf(slots).entrySet().stream()
+                .filter(slot -> slot.getKey().startsWith(prefix))
+                .filter(slot -> slot.getValue().desired.value != null && slot.getValue().write.isDone())
+                .limit(limit)
+                .forEach(slot -> {
+                    var _ = update(slot.getKey(), slot.getValue().desired, true);
+                });
+    }
+
+    /** Writes an entry without making it a desired value: it is neither retried nor renewed. */
+    public CompletableFuture<Outcome> writeOnce(String name, Bytes value, Lifetime lifetime) {
+        EntryDraft draft = new EntryDraft(Bytes.of(key(name)), new EntryDraft.Value(value), Scope.SWARM, lifetime);
+        return node.write(draft, Condition.NONE, Creation.UNTRACED);
+    }
+
+    /** Returns this agent's entry with a name, or null if it is absent or has expired. */
+    public @Nullable Entry current(String name) {
+        return node.view().find(Scope.SWARM, Scope.SWARM.place(key(name), new Hasher()));
+    }
+
+    private CompletableFuture<@Nullable Outcome> update(String name, Desired desired, boolean force) {
+        Slot last = slots.get(name);
+        if (last != null && !last.write.isDone()) {
+            // The view does not show the write in flight, so compare with that write instead.
+            return last.desired.equals(desired) ? last.write : write(name, desired);
+        }
+        if (force || !isCurrent(name, desired)) {
+            return write(name, desired);
+        }
+        CompletableFuture<@Nullable Outcome> unchanged = CompletableFuture.completedFuture(null);
+        if (desired.value == null) {
+            slots.remove(name);
+        } else {
+            slots.put(name, new Slot(desired, unchanged));
+        }
+        return unchanged;
+    }
+
+    private boolean isCurrent(String name, Desired desired) {
+        Entry entry = current(name);
+        if (entry == null) {
+            return desired.value == null;
+        }
+        long ttlMillis = desired.lifetime.millis();
+        long remainingMillis = node.view().ends().endMillis(entry) - node.wallMillis(node.nowNanos());
+        return Bytes.of(entry.value()).equals(desired.value) && (ttlMillis == 0 || remainingMillis >= ttlMillis / 2);
+    }
+
+    private CompletableFuture<@Nullable Outcome> write(String name, Desired desired) {
+        CompletableFuture<Outcome> write = desired.value == null
+                ? node.delete(key(name), Scope.SWARM, Condition.NONE, Creation.UNTRACED)
+                : writeOnce(name, desired.value, desired.lifetime);
+        Slot slot = new Slot(desired, write.<@Nullable Outcome>thenApply(outcome -> outcome));
+        slots.put(name, slot);
+        return slot.write;
+    }
+
+    private byte[] key(String name) {
+        return OwnedName.of(List.of(node.writer()), name.getBytes(StandardCharsets.UTF_8)).key();
+    }
+}

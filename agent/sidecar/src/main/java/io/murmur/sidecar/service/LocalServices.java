@@ -1,0 +1,303 @@
+package io.murmur.sidecar.service;
+
+import io.murmur.sidecar.publish.Publisher;
+import io.murmur.config.ServiceConfig;
+import io.murmur.config.ServiceSpec;
+import io.murmur.protocol.agent.Outcome;
+import io.murmur.schema.MurmurAttributes.ServiceHealth;
+import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.service.ServiceRefusal.Reason;
+import io.murmur.sidecar.transport.Addresses;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The services registered at this agent. Runs their health checks and publishes each change of health. Starts no thread
+ * until the first check. Thread-safe.
+ */
+final class LocalServices implements AutoCloseable {
+    private static final Logger LOG = System.getLogger(LocalServices.class.getName());
+
+    /** The longest that a first check may delay the publication of a service. */
+    private static final long FIRST_CHECK_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+
+    private static final CheckResult UNCHECKED = CheckResult.no("not checked yet");
+    private static final CheckResult LEFT = CheckResult.no("the agent has left");
+
+    private final Node node;
+    private final Publisher publisher;
+    private final Map<String, Registration> services = new LinkedHashMap<>();
+    private @Nullable ScheduledThreadPoolExecutor timer;
+
+    LocalServices(Node node, Publisher publisher) {
+        this.node = node;
+        this.publisher = publisher;
+    }
+
+    /** A registered service. */
+    private static final class Registration {
+        private final ServiceSpec spec;
+        private final boolean kept;
+        private final CompletableFuture<@Nullable Outcome> published = new CompletableFuture<>();
+        private @Nullable CheckResult health;
+        private @Nullable Future<?> checks;
+
+        Registration(ServiceSpec spec, boolean kept) {
+            this.spec = spec;
+            this.kept = kept;
+        }
+
+        private String entryName() {
+return Catalogue.entryName(spec.name(), spec.ownId());
+}
+
+private boolean isProbed() {
+            return !spec.check().host().isEmpty() || !spec.check().command().isEmpty();
+        }
+
+        /** Returns whether the service is published before its first check finishes. */
+        private boolean isSlow() {
+            return isProbed() && spec.check().limit().nanos() > FIRST_CHECK_NANOS_MAX;
+        }
+
+        private void complete(@Nullable Outcome outcome, @Nullable Throwable failure) {
+            if (failure == null) {
+                published.complete(outcome);
+            } else {
+                published.completeExceptionally(failure);
+            }
+        }
+
+        private void cancelChecks() {
+            if (checks != null) {
+                checks.cancel(false);
+            }
+        }
+    }
+
+    /**
+     * Registers an application's service, replacing any with the same name and id. Rolls back if the write is rejected.
+     *
+     * @return the outcome of the write that follows the first check; null if the entry is already up to date
+     */
+    synchronized CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws ServiceRefusal {
+        if (!services.containsKey(service.label()) && !hasCapacity()) {
+            throw new ServiceRefusal(Reason.MANY, "an agent can have at most " + ServiceConfig.SERVICES_MAX + " services");
+        }
+        Registration before = services.get(service.label());
+        Registration registration = add(service, true);
+        return registration.published.whenComplete((outcome, failure) -> {
+            if (failure != null || outcome instanceof Outcome.Refused) {
+                rollBack(registration, before);
+            }
+        });
+    }
+
+    private synchronized void rollBack(Registration rejected, @Nullable Registration before) {
+        if (services.get(rejected.spec.label()) != rejected) {
+            return;
+        }
+        if (before == null) {
+            var _ = deregister(rejected.spec.label());
+        } else {
+            var _ = add(before.spec, true);
+        }
+    }
+
+    synchronized boolean hasCapacity() {
+        return services.size() < ServiceConfig.SERVICES_MAX;
+    }
+
+    /** Does not enforce the limit on services; the configuration validates its own. */
+    private Registration add(ServiceSpec service, boolean kept) {
+        Registration registration = new Registration(withAddress(service), kept);
+        Registration before = services.put(service.label(), registration);
+        if (before != null) {
+            before.cancelChecks();
+            var _ = registration.published.whenComplete(before::complete); // its caller may still be waiting
+        }
+        if (before != null && before.health != null && before.spec.check().equals(service.check()) && registration.isSlow()) {
+            registration.health = before.health; // registering again must not drop the service from lookups
+            var _ = publish(registration, before.health);
+        }
+        startChecks(registration);
+        return registration;
+    }
+
+    /** Restores a service after a restart. A restart is not a heartbeat, so an expired TTL stays expired. */
+    synchronized void restore(Instance last) {
+        if (!last.health().equals(ttlExpired(last.spec()))) {
+            var _ = add(last.spec(), true);
+            return;
+        }
+        Registration registration = new Registration(last.spec(), true);
+        services.put(registration.spec.label(), registration);
+        onResult(registration, last.health());
+    }
+
+    private static CheckResult ttlExpired(ServiceSpec service) {
+        return CheckResult.no("no heartbeat for " + service.check().ttl());
+    }
+
+    private ServiceSpec withAddress(ServiceSpec service) {
+        String address = service.address().isEmpty()
+                ? Addresses.socket(node.self().address()).getAddress().getHostAddress()
+                : service.address();
+        return new ServiceSpec(service.name(), service.id(), address, service.port(), service.tags(), service.check());
+    }
+
+    private void startChecks(Registration registration) {
+        if (!registration.isProbed()) {
+            heartbeat(registration);
+            return;
+        }
+        if (registration.isSlow() && registration.health == null) {
+            onResult(registration, UNCHECKED);
+        }
+        registration.checks = timer().scheduleAtFixedRate(
+                        () -> Thread.ofVirtual().start(() -> check(registration)),
+                        0,
+                        registration.spec.check().every().nanos(),
+                        TimeUnit.NANOSECONDS);
+    }
+
+    private ScheduledExecutorService timer() {
+        if (timer == null) {
+            timer = new ScheduledThreadPoolExecutor(
+                    1, Thread.ofVirtual().name("murmur-checks").factory());
+            timer.setRemoveOnCancelPolicy(true); // each heartbeat cancels a timer of up to a day
+        }
+        return timer;
+    }
+
+    private void check(Registration registration) {
+        try {
+            onResult(registration, HealthProbe.run(registration.spec));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Marks the service healthy and restarts its TTL, if it has one. */
+    private void heartbeat(Registration registration) {
+        registration.cancelChecks();
+        onResult(registration, CheckResult.HEALTHY);
+        long ttl = registration.spec.check().ttl().nanos();
+        if (ttl > 0) {
+            CheckResult expired = ttlExpired(registration.spec);
+            registration.checks = timer().schedule(() -> onResult(registration, expired), ttl, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** Records a check's result, and publishes it if the health has changed. */
+    private synchronized void onResult(Registration registration, CheckResult result) {
+        if (services.get(registration.spec.label()) != registration) {
+            return; // replaced or deregistered meanwhile
+        }
+        CheckResult last = UNCHECKED.equals(registration.health) ? null : registration.health;
+        if (last != null && last.healthy() == result.healthy()) {
+            return;
+        }
+        if (!result.healthy() && !result.equals(UNCHECKED)) {
+            LOG.log(Level.WARNING, "the service {0} is unhealthy: {1}", registration.spec.label(), result.reason());
+        } else if (last != null) {
+            LOG.log(Level.INFO, "the service {0} is healthy again", registration.spec.label());
+        }
+        registration.health = result;
+        var _ = publish(registration, result);
+    }
+
+    /** Counts the services by health. Empty if there are none. */
+    synchronized Map<ServiceHealth, Long> health() {
+        long healthy = services.values().stream()
+                .filter(registration -> registration.health != null && registration.health.healthy())
+                .count();
+        return services.isEmpty()
+                ? Map.of()
+                : Map.of(ServiceHealth.HEALTHY, healthy, ServiceHealth.UNHEALTHY, services.size() - healthy);
+    }
+
+    private CompletableFuture<@Nullable Outcome> publish(Registration registration, CheckResult result) {
+        Instance instance =
+                new Instance(node.self().id(), node.self().name(), node.self().zone(), registration.spec, registration.kept, result, 0);
+        return publisher.publish(registration.entryName(), instance.encode(), OwnLifetime.ofService(node.config()))
+                .whenComplete(registration::complete);
+    }
+
+    /** Records an application's heartbeat. Returns false if there is no such service with a TTL check. */
+    synchronized boolean heartbeat(String label) {
+        Registration registration = services.get(label);
+        if (registration == null || registration.spec.check().ttl().nanos() == 0) {
+            return false;
+        }
+        heartbeat(registration);
+        return true;
+    }
+
+    /** Deregisters a service. Returns the outcome of the deletion, or null if there is no such service. */
+    synchronized @Nullable CompletableFuture<@Nullable Outcome> deregister(String label) {
+        Registration registration = services.remove(label);
+        if (registration == null) {
+            return null;
+        }
+        registration.cancelChecks();
+        registration.published.complete(null);
+        return publisher.withdraw(registration.entryName());
+    }
+
+    /** Publishes all services as unhealthy because the agent is leaving. Waits up to a second for the writes. */
+    void leave() {
+        List<CompletableFuture<@Nullable Outcome>> writes;
+        synchronized (this) {
+            services.values().forEach(Registration::cancelChecks);
+            writes = services.values().stream()
+                    .filter(registration -> registration.health != null && registration.health.healthy())
+                    .map(registration -> publish(registration, LEFT))
+                    .toList();
+            services.clear(); // a check in progress must not bring its service back
+        }
+        CompletableFuture.allOf(writes.toArray(new CompletableFuture<?>[0]))
+                .exceptionally(rejected -> null)
+                .orTimeout(1, TimeUnit.SECONDS)
+                .exceptionally(late -> null)
+                .join();
+    }
+
+    /** Returns whether a service comes from the configuration file, and so cannot be changed through the API. */
+    synchronized boolean isFromFile(String label) {
+        Registration registration = services.get(label);
+        return registration != null && !registration.kept;
+    }
+
+    /** Registers the configured services, and deregisters those that are no longer configured. */
+    synchronized void applyConfig(List<ServiceSpec> configured) {
+        List<String> labels = configured.stream().map(ServiceSpec::label).toList();
+        for (Registration registration : List.copyOf(services.values())) {
+            if (!registration.kept && !labels.contains(registration.spec.label())) {
+                var _ = deregister(registration.spec.label());
+            }
+        }
+        for (ServiceSpec service : configured) {
+            Registration registration = services.get(service.label());
+            if (registration == null || registration.kept || !registration.spec.equals(withAddress(service))) {
+                var _ = add(service, false);
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (timer != null) {
+            timer.shutdownNow();
+        }
+    }
+}

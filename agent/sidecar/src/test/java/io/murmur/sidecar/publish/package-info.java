@@ -1,0 +1,4 @@
+@NullMarked
+package io.murmur.sidecar.publish;
+
+import org.jspecify.annotations.NullMarked;
