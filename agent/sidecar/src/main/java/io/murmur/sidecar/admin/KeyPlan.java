@@ -78,7 +78,7 @@ record KeyPlan(List<Item> items, List<Integer> retired) {
      * Applies this plan to an agent's keyring. Returns the keyring unchanged if it has a key unknown to the plan, which
      * means that an operator has edited the key file since, or if the agent cannot obtain the plan's primary key.
      */
-    Keyring follow(Keyring ring) {
+    Keyring applyTo(Keyring ring) {
         if (!known().containsAll(ring.numbers())) {
             return ring;
         }

@@ -1,6 +1,6 @@
 package io.murmur.sidecar.admin;
 
-import io.murmur.sidecar.admin.SwarmKeys.Holder;
+import io.murmur.sidecar.admin.KeyRotation.Holder;
 import io.murmur.sidecar.http.Documents;
 import io.murmur.sidecar.security.Keyring;
 import java.util.List;
@@ -18,7 +18,7 @@ public final class OperationDocuments {
      */
     public record ReloadDocument(List<String> taken, List<String> restart) {
         static ReloadDocument of(Reload.Result result) {
-            return new ReloadDocument(result.taken(), result.restart());
+            return new ReloadDocument(result.applied(), result.restart());
         }
     }
 

@@ -6,7 +6,7 @@ import io.murmur.sidecar.security.Keyring;
 import java.util.function.Consumer;
 
 /** The changes that an operator can make to a running agent. */
-public record Operations(Reload reload, SwarmKeys keys) {
+public record Operations(Reload reload, KeyRotation keys) {
     /**
      * Creates the operations of a started agent.
      *
@@ -17,7 +17,7 @@ public record Operations(Reload reload, SwarmKeys keys) {
      */
     public static Operations of(
             Node node, Keyring ring, ConfigSource source, KeyEntries entries, Consumer<Config> check) {
-        LiveKeys live = new LiveKeys(node, ring);
-        return new Operations(new Reload(source, live, check), new SwarmKeys(source, live, entries));
+        ActiveKeys live = new ActiveKeys(node, ring);
+        return new Operations(new Reload(source, live, check), new KeyRotation(source, live, entries));
     }
 }

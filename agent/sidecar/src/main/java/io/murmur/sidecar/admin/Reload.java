@@ -16,14 +16,14 @@ public final class Reload {
     private static final Logger LOG = System.getLogger(Reload.class.getName());
 
     private final ConfigSource source;
-    private final LiveKeys keys;
+    private final ActiveKeys keys;
     private final Consumer<Config> check;
 
     /**
      * @param check throws {@link IllegalArgumentException} if an agent could not start on this host with a
      *     configuration
      */
-    public Reload(ConfigSource source, LiveKeys keys, Consumer<Config> check) {
+    public Reload(ConfigSource source, ActiveKeys keys, Consumer<Config> check) {
         this.source = source;
         this.keys = keys;
         this.check = check;
@@ -32,13 +32,13 @@ public final class Reload {
     /**
      * The result of a reload.
      *
-     * @param taken the paths of the changed settings that are now in effect
+     * @param applied the paths of the changed settings that are now in effect
      * @param restart the paths of the changed settings that require a restart
      */
-    public record Result(List<String> taken, List<String> restart) {
+    public record Result(List<String> applied, List<String> restart) {
         @Override
         public String toString() {
-            return (taken.isEmpty() ? "nothing changes now" : "in force now: " + String.join(", ", taken))
+            return (applied.isEmpty() ? "nothing changes now" : "in force now: " + String.join(", ", applied))
                     + (restart.isEmpty() ? "" : "; after a restart: " + String.join(", ", restart));
         }
     }
@@ -75,7 +75,7 @@ public final class Reload {
             if (!ring.equals(keys.ring()) && !taken.contains(setting)) {
                 taken.add(setting);
             }
-            keys.take(change.config(), ring);
+            keys.apply(change.config(), ring);
             source.taken(change.config());
             return new Result(List.copyOf(taken), change.restart());
         }
@@ -86,7 +86,7 @@ public final class Reload {
         if (ring.numbers().stream().noneMatch(keys.ring().numbers()::contains)) {
             throw new OperationException(
                     Reason.CUT,
-                    "the new keys share none with the current ones, so the agent would be cut off: add the new key"
+                    "the new keys share none with the current ones, so the agent would be cut off: put the new key"
                             + " beside the old one first, or restart the agent");
         }
     }

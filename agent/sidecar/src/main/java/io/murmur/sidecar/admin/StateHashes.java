@@ -16,8 +16,8 @@ final class StateHashes {
     private static final long TIMEOUT_MILLIS = 30;
 
     private final Node node;
-    private @Nullable Known last;
-    private @Nullable CompletableFuture<Known> next;
+    private @Nullable Roots last;
+    private @Nullable CompletableFuture<Roots> next;
 
     /**
      * The hashes of one state, in hexadecimal.
@@ -25,10 +25,10 @@ final class StateHashes {
      * @param whole the root of everything that the agent shares with its group
      * @param swarm the root of what the whole swarm shares
      */
-    record Known(String whole, String swarm) {
-        static Known of(State state) {
+    record Roots(String whole, String swarm) {
+        static Roots of(State state) {
             Hasher hasher = new Hasher();
-            return new Known(
+            return new Roots(
                     state.root(hasher).hex(), state.root(Scope.SWARM, hasher).hex());
         }
     }
@@ -38,9 +38,9 @@ final class StateHashes {
     }
 
     /** Returns the current hashes, or the last known ones after a short timeout. The first call always waits. */
-    Known soon() {
-        CompletableFuture<Known> hashing = hashing();
-        Known before = last();
+    Roots recent() {
+        CompletableFuture<Roots> hashing = hashing();
+        Roots before = last();
         return before == null
                 ? hashing.join()
                 : hashing.copy()
@@ -48,15 +48,15 @@ final class StateHashes {
                         .join();
     }
 
-    private synchronized @Nullable Known last() {
+    private synchronized @Nullable Roots last() {
         return last;
     }
 
     /** Starts hashing the current state, unless hashing is already in progress. */
-    private synchronized CompletableFuture<Known> hashing() {
-        CompletableFuture<Known> current = next;
+    private synchronized CompletableFuture<Roots> hashing() {
+        CompletableFuture<Roots> current = next;
         if (current == null || current.isDone()) {
-            CompletableFuture<Known> result = new CompletableFuture<>();
+            CompletableFuture<Roots> result = new CompletableFuture<>();
             Thread.ofPlatform().daemon().name("murmur-roots").start(() -> hash(result));
             next = result;
             return result;
@@ -64,9 +64,9 @@ final class StateHashes {
         return current;
     }
 
-    private void hash(CompletableFuture<Known> result) {
+    private void hash(CompletableFuture<Roots> result) {
         try {
-            Known known = Known.of(node.view().state());
+            Roots known = Roots.of(node.view().state());
             synchronized (this) {
                 last = known;
             }

@@ -7,9 +7,9 @@ import java.util.List;
  * The response code and records for a query.
  *
  * @param answers the answer section
- * @param more the additional section
+ * @param additional the additional section
  */
-record DnsReply(DnsResponseCode code, List<Resource> answers, List<Resource> more) {
+record DnsReply(DnsResponseCode code, List<ResourceRecord> answers, List<ResourceRecord> additional) {
     /** The name exists, but has no record of the requested type. */
     static final DnsReply NO_DATA = new DnsReply(DnsResponseCode.NOERROR, List.of(), List.of());
 
@@ -23,7 +23,7 @@ record DnsReply(DnsResponseCode code, List<Resource> answers, List<Resource> mor
         return new DnsReply(code, List.of(), List.of());
     }
 
-    static DnsReply of(List<Resource> answers) {
+    static DnsReply of(List<ResourceRecord> answers) {
         return answers.isEmpty() ? NO_DATA : new DnsReply(DnsResponseCode.NOERROR, answers, List.of());
     }
 

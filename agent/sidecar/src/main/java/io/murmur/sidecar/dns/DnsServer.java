@@ -57,7 +57,8 @@ public final class DnsServer implements Feature {
             throw new IllegalArgumentException("dns.bind must be a loopback address, not " + address);
         }
         responder = new Responder(
-                new SwarmNames(node, services, address.getAddress()), config.dns().ttlSeconds());
+                new SwarmZone(node, services, address.getAddress()),
+                config.dns().ttlSeconds());
         loop = EventLoops.of(config.transport().sockets(), 1, "murmur-dns");
         datagrams = bound(datagrams(config.transport().sockets()).bind(address));
         // the same port, even if the system chose it
@@ -73,7 +74,7 @@ public final class DnsServer implements Feature {
                 .channelFactory(EventLoops.channels(sockets))
                 .option(ChannelOption.SO_RCVBUF, SOCKET_BYTES)
                 .option(ChannelOption.RECVBUF_ALLOCATOR, buffers)
-                .handler(new DnsDatagrams(responder));
+                .handler(new UdpQueryHandler(responder));
         return batches ? bootstrap.option(EpollChannelOption.MAX_DATAGRAM_PAYLOAD_SIZE, QUERY_BYTES_MAX) : bootstrap;
     }
 
@@ -91,10 +92,10 @@ public final class DnsServer implements Feature {
                         connection
                                 .pipeline()
                                 .addLast(new ReadTimeoutHandler(IDLE_SECONDS))
-                                .addLast(new LengthFieldBasedFrameDecoder(2 + DnsConnection.BYTES_MAX, 0, 2, 0, 2))
+                                .addLast(new LengthFieldBasedFrameDecoder(2 + TcpQueryHandler.BYTES_MAX, 0, 2, 0, 2))
                                 .addLast(new LengthFieldPrepender(2))
                                 .addLast(new FlowControlHandler())
-                                .addLast(new DnsConnection(responder));
+                                .addLast(new TcpQueryHandler(responder));
                     }
                 });
     }

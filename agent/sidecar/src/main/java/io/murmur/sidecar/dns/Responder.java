@@ -31,11 +31,11 @@ final class Responder {
     private static final int AUTHORITATIVE_FLAG = 0x400;
     private static final int TRUNCATED_FLAG = 0x200;
 
-    private final SwarmNames names;
+    private final SwarmZone names;
     private final int ttlSeconds;
     private final OutcomeCounts<DnsOutcome> answers = new OutcomeCounts<>(DnsOutcome.class);
 
-    Responder(SwarmNames names, int ttlSeconds) {
+    Responder(SwarmZone names, int ttlSeconds) {
         this.names = names;
         this.ttlSeconds = ttlSeconds;
     }
@@ -96,7 +96,7 @@ final class Responder {
         int answered = write(out, reply.answers(), end);
         boolean truncated = answered < reply.answers().size();
         int authorities = reply.isNegative() ? write(out, List.of(names.authority()), end) : 0;
-        int additional = truncated ? 0 : write(out, reply.more(), end);
+        int additional = truncated ? 0 : write(out, reply.additional(), end);
         int code = reply.code().intValue();
         if (request.edns() != null) {
             out.writeByte(0).writeShort(DnsRecordType.OPT.intValue()).writeShort(DATAGRAM_BYTES_MAX);
@@ -113,9 +113,9 @@ final class Responder {
     }
 
     /** Appends as many records as fit before {@code end}, and returns their number. */
-    private int write(ByteBuf out, List<Resource> resources, int end) {
+    private int write(ByteBuf out, List<ResourceRecord> resources, int end) {
         int written = 0;
-        for (Resource resource : resources) {
+        for (ResourceRecord resource : resources) {
             if (out.writerIndex() + resource.length() > end) {
                 break;
             }

@@ -18,10 +18,10 @@ final class ServiceRecords {
     private static final int INSTANCES_MAX = 500;
 
     /** The records grouped by distance, nearest first. */
-    private final List<List<Resource>> ranks = new ArrayList<>();
+    private final List<List<ResourceRecord>> ranks = new ArrayList<>();
 
     /** The addresses of the SRV targets. As additional records they save the client a query. */
-    private final List<Resource> targets = new ArrayList<>();
+    private final List<ResourceRecord> targets = new ArrayList<>();
 
     /** @param found the healthy instances grouped by distance, nearest first */
     ServiceRecords(List<List<Instance>> found) {
@@ -40,14 +40,14 @@ final class ServiceRecords {
      * load.
      */
     private void add(List<Instance> equidistant, Set<InetAddress> known) {
-        Set<Resource> rank = new LinkedHashSet<>();
+        Set<ResourceRecord> rank = new LinkedHashSet<>();
         for (Instance instance : equidistant) {
             InetAddress address = instance.address();
-            String target = SwarmNames.target(address);
-            rank.add(Resource.service(ranks.size() + 1, instance.spec().port(), target));
+            String target = SwarmZone.target(address);
+            rank.add(ResourceRecord.service(ranks.size() + 1, instance.spec().port(), target));
             if (known.add(address)) {
-                rank.add(Resource.address(Resource.ASKED, address));
-                targets.add(Resource.address(target, address));
+                rank.add(ResourceRecord.address(ResourceRecord.QUERY_NAME, address));
+                targets.add(ResourceRecord.address(target, address));
             }
         }
         ranks.add(List.copyOf(rank));
@@ -55,10 +55,10 @@ final class ServiceRecords {
 
     /** Returns the records of a type, shuffled within each distance. */
     DnsReply reply(DnsRecordType type) {
-        List<Resource> answers = new ArrayList<>();
-        for (List<Resource> rank : ranks) {
+        List<ResourceRecord> answers = new ArrayList<>();
+        for (List<ResourceRecord> rank : ranks) {
             int from = answers.size();
-            for (Resource resource : rank) {
+            for (ResourceRecord resource : rank) {
                 if (type.equals(resource.type()) || type.equals(DnsRecordType.ANY)) {
                     answers.add(resource);
                 }

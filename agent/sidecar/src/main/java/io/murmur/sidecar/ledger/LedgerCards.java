@@ -1,15 +1,13 @@
 package io.murmur.sidecar.ledger;
 
-import io.murmur.sidecar.publish.Liveness;
-import io.murmur.sidecar.publish.Publisher;
 import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerSwarm;
-import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.publish.Liveness;
+import io.murmur.sidecar.publish.Publisher;
 import io.murmur.sidecar.security.Keyring;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,18 +45,19 @@ final class LedgerCards implements LedgerSwarm {
         this.gossip = gossip;
         this.keys = keys;
         this.events = events;
-this.publisher = new Publisher(node);
+        this.publisher = new Publisher(node);
     }
 
     @Override
     public synchronized void announce(Bytes card) {
         own = card;
         writtenNanos = System.nanoTime();
-        var _ = publisher.republish(LedgerGossip.CARD, encode(node.self().name(), card), Publisher.ephemeral(node.config(), TREE_TTL));
+        var _ = publisher.republish(
+                LedgerGossip.CARD, encode(node.self().name(), card), Publisher.ephemeral(node.config(), TREE_TTL));
     }
 
     /** Renews the member record. In a tree, its expiry is how other groups detect that this agent is dead. The TTL is so short that renewal follows the monotonic clock, which a wrong wall clock cannot delay. */
- synchronized void tick() {
+    synchronized void tick() {
         if (own != null && node.config().hierarchical() && System.nanoTime() - writtenNanos > TREE_TTL.toNanos() / 3) {
             announce(own);
         }
@@ -99,7 +97,8 @@ this.publisher = new Publisher(node);
     }
 
     private boolean isAlive(View view, Entry card) {
-        return Liveness.isAlive(Liveness.status(view.roster(), card.owner()), node.config().hierarchical(), view.isShown(card));
+        return Liveness.isAlive(
+                Liveness.status(view.roster(), card.owner()), node.config().hierarchical(), view.isShown(card));
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.murmur.ledger.api.LedgerStatus;
 import io.murmur.ledger.api.LedgerTrouble;
 import io.murmur.ledger.backup.LedgerAdmin;
 import io.murmur.ledger.node.LedgerNode;
-import io.murmur.protocol.state.Scope;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.Keyring;

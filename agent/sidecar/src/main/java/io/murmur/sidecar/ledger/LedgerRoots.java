@@ -1,14 +1,14 @@
 package io.murmur.sidecar.ledger;
 
-import io.murmur.protocol.ending.Lifetime;
-import io.murmur.sidecar.publish.Publisher;
 import io.murmur.ledger.api.LedgerRoot;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.node.View;
+import io.murmur.sidecar.publish.Publisher;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -29,8 +29,8 @@ public final class LedgerRoots {
 
     private final Node node;
     private final LedgerGossip gossip;
-private final Publisher publisher;
-private final Lifetime lifetime;
+    private final Publisher publisher;
+    private final Lifetime lifetime;
     private final Map<Integer, LedgerRoot> pending = new ConcurrentHashMap<>();
     private final ReentrantLock proving = new ReentrantLock(true);
 
@@ -40,8 +40,8 @@ private final Lifetime lifetime;
     LedgerRoots(Node node, LedgerGossip gossip) {
         this.node = node;
         this.gossip = gossip;
-this.publisher = new Publisher(node);
-this.lifetime = Publisher.ephemeral(node.config(), TREE_TTL);
+        this.publisher = new Publisher(node);
+        this.lifetime = Publisher.ephemeral(node.config(), TREE_TTL);
     }
 
     /** Returns the value of the entry for a root. Verifiers compare it byte for byte. */
@@ -60,7 +60,8 @@ this.lifetime = Publisher.ephemeral(node.config(), TREE_TTL);
     /** Writes the queued roots. A rejected write is retried on the next call. */
     void publishPending() {
         pending.forEach((shard, root) -> {
-            var _ = publisher.writeOnce( LedgerGossip.ROOT + shard, note(root), lifetime)
+            var _ = publisher
+                    .writeOnce(LedgerGossip.ROOT + shard, note(root), lifetime)
                     .thenAccept(outcome -> {
                         if (outcome instanceof Outcome.Written) {
                             pending.remove(shard, root);
@@ -89,7 +90,7 @@ this.lifetime = Publisher.ephemeral(node.config(), TREE_TTL);
             return null;
         }
         try {
-            publisher.writeOnce( LedgerGossip.PROVED, note, lifetime).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            publisher.writeOnce(LedgerGossip.PROVED, note, lifetime).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return find(note);
         } finally {
             proving.unlock();

@@ -1,7 +1,7 @@
 package io.murmur.sidecar.publish;
 
-import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -76,7 +76,8 @@ public final class Publisher {
     public synchronized void renew(String prefix, int limit) {
         Map.copyOf(slots).entrySet().stream()
                 .filter(slot -> slot.getKey().startsWith(prefix))
-                .filter(slot -> slot.getValue().desired.value != null && slot.getValue().write.isDone())
+                .filter(slot -> slot.getValue().desired.value != null
+                        && slot.getValue().write.isDone())
                 .limit(limit)
                 .forEach(slot -> {
                     var _ = update(slot.getKey(), slot.getValue().desired, true);
@@ -132,6 +133,7 @@ public final class Publisher {
     }
 
     private byte[] key(String name) {
-        return OwnedName.of(List.of(node.writer()), name.getBytes(StandardCharsets.UTF_8)).key();
+        return OwnedName.of(List.of(node.writer()), name.getBytes(StandardCharsets.UTF_8))
+                .key();
     }
 }

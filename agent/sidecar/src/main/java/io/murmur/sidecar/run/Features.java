@@ -2,9 +2,9 @@ package io.murmur.sidecar.run;
 
 import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
+import io.murmur.sidecar.admin.AdminRoutes;
 import io.murmur.sidecar.admin.ConfigSource;
 import io.murmur.sidecar.admin.KeyEntries;
-import io.murmur.sidecar.admin.OperationRoutes;
 import io.murmur.sidecar.admin.Operations;
 import io.murmur.sidecar.dns.DnsServer;
 import io.murmur.sidecar.event.EventRoutes;
@@ -78,10 +78,10 @@ final class Features {
     /** Returns the observers to start the agent with. */
     List<Observer> observers() {
         List<Observer> observers = new ArrayList<>(List.of(feed, isolation, memory, keyEntries, catalogue, handlers));
-if (ledgerGossip != null) {
-observers.add(ledgerGossip);
-}
-return observers;
+        if (ledgerGossip != null) {
+            observers.add(ledgerGossip);
+        }
+        return observers;
     }
 
     /** Starts the features. If one fails, {@link #all} returns those that must be closed. */
@@ -111,7 +111,7 @@ return observers;
         add(new ChoiceRoutes(node, tags));
         add(new ServiceRoutes(node, services, entries));
         add(new TagRoutes(services, entries));
-        add(new OperationRoutes(node, operations, version));
+        add(new AdminRoutes(node, operations, version));
         add(operations.keys());
         add(Feature.every(1, () -> isolation.look(node.config().agent().join())));
         add(Feature.every(1, () -> memory.look(node.view())));

@@ -4,10 +4,9 @@ import io.murmur.config.Config;
 import io.murmur.config.HeapShares;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.sidecar.admin.ConfigSource;
-import io.murmur.sidecar.admin.Health;
+import io.murmur.sidecar.admin.HealthRoutes;
 import io.murmur.sidecar.admin.Operations;
 import io.murmur.sidecar.dns.DnsServer;
-import io.murmur.sidecar.event.Handlers;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.http.ApiServer;
@@ -91,8 +90,8 @@ public final class Sidecar implements AutoCloseable {
         Store store = open(config, heap, troubles);
         EventLoopGroup loop = EventLoops.of(config.transport().sockets(), 1, "murmur-agent");
         Features features = new Features(config, heap, troubles);
-List<Observer> all = new ArrayList<>(observers);
-all.addAll(features.observers());
+        List<Observer> all = new ArrayList<>(observers);
+        all.addAll(features.observers());
         AgentTelemetry telemetry = null;
         Node node = null;
         Sidecar sidecar = null;
@@ -106,7 +105,7 @@ all.addAll(features.observers());
             Servers servers = Servers.start(
                     node,
                     features.routes(),
-                    new Health(node).routes(false),
+                    new HealthRoutes(node).routes(false),
                     telemetry == null ? null : telemetry.requests());
             if (telemetry != null) {
                 telemetry.begin(node);
@@ -207,11 +206,8 @@ all.addAll(features.observers());
 
     /** What a running or partly started agent must release. The agent is saved even if a feature fails to close. */
     private record Resources(
-            Features features,
-            Runnable agent,
-            
-            @Nullable AgentTelemetry telemetry,
-            EventLoopGroup loop) {
+            Features features, Runnable agent, @Nullable AgentTelemetry telemetry, EventLoopGroup loop) {
+
         void close() {
             for (Feature feature : features.all().reversed()) {
                 guarded(feature::close, "a feature did not stop cleanly");

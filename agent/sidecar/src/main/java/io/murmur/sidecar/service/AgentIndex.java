@@ -17,7 +17,7 @@ final class AgentIndex<V> {
 
     /** Returns the canonical instance of a value. */
     @Nullable
-    V share(@Nullable V value) {
+    V intern(@Nullable V value) {
         V known = value == null
                 ? null
                 : shared.computeIfAbsent(value, WeakReference::new).get();

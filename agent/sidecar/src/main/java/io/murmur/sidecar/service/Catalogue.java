@@ -92,12 +92,12 @@ public final class Catalogue implements Observer {
     }
 
     private synchronized @Nullable Tags decodeTags(String name, Entry entry) {
-        Facts facts = Facts.read(entry.value());
-        return facts == null ? null : tags.share(facts.tags());
+        EntryFields facts = EntryFields.read(entry.value());
+        return facts == null ? null : tags.intern(facts.tags());
     }
 
     private synchronized @Nullable AgentCondition decodeCondition(String name, Entry entry) {
-        return conditions.share(AgentCondition.read(entry));
+        return conditions.intern(AgentCondition.read(entry));
     }
 
     private synchronized void onInstance(long owner, @Nullable Item<Instance> before, @Nullable Item<Instance> after) {
@@ -136,7 +136,11 @@ public final class Catalogue implements Observer {
     }
 
     List<Instance> instancesAt(long agent) {
-        return instances.items().filter(item -> item.owner() == agent).map(Item::value).toList();
+        return instances
+                .items()
+                .filter(item -> item.owner() == agent)
+                .map(Item::value)
+                .toList();
     }
 
     /** Returns the newest service version of each agent that has services. */

@@ -8,7 +8,7 @@ package io.murmur.sidecar.service;
 public record CheckResult(boolean healthy, String reason) {
     static final CheckResult HEALTHY = new CheckResult(true, "");
 
-    static CheckResult no(String reason) {
+    static CheckResult unhealthy(String reason) {
         return new CheckResult(false, reason);
     }
 }

@@ -47,9 +47,8 @@ public record ChoiceRoutes(Node node, TagRule tags) implements Feature {
             "`zone` spreads the chosen agents across zones as widely as possible.",
             new Choice("none", "zone"),
             "none");
-    private static final Parameter TASK = Parameter.query(
-            "task",
-            "The name of the task. It breaks ties between agents, differently for each task.");
+    private static final Parameter TASK =
+            Parameter.query("task", "The name of the task. It breaks ties between agents, differently for each task.");
 
     private static final Pattern WEIGHTED = Pattern.compile("(load|latency)(?::(\\d{1,3}))?");
 

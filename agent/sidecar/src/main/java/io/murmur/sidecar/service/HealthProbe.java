@@ -30,10 +30,10 @@ final class HealthProbe {
         try {
             return task.get(check.limit().nanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            return CheckResult.no("took longer than " + check.limit());
+            return CheckResult.unhealthy("took longer than " + check.limit());
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
-            return CheckResult.no(reason(cause == null ? e : cause));
+            return CheckResult.unhealthy(reason(cause == null ? e : cause));
         } finally {
             task.cancel(true); // the interrupt closes the check's socket or kills its process
         }
@@ -62,7 +62,7 @@ final class HealthProbe {
             TrustedCertificates.addThoseOfTheMachine();
         }
         if (!(address.toURL().openConnection(Proxy.NO_PROXY) instanceof HttpURLConnection connection)) {
-            return CheckResult.no("no address of HTTP");
+            return CheckResult.unhealthy("no address of HTTP");
         }
         int millis = (int) Math.max(1, check.limit().nanos() / 1_000_000);
         connection.setInstanceFollowRedirects(false);
@@ -72,7 +72,7 @@ final class HealthProbe {
         connection.setRequestProperty("Connection", "close");
         try {
             int status = connection.getResponseCode();
-            return status >= 200 && status < 300 ? CheckResult.HEALTHY : CheckResult.no("answers " + status);
+            return status >= 200 && status < 300 ? CheckResult.HEALTHY : CheckResult.unhealthy("answers " + status);
         } finally {
             connection.disconnect();
         }
@@ -100,7 +100,7 @@ final class HealthProbe {
             process.awaitExit(Long.MAX_VALUE); // the caller interrupts this on timeout
             return process.exitCode() == 0
                     ? CheckResult.HEALTHY
-                    : CheckResult.no("ends with code " + process.exitCode());
+                    : CheckResult.unhealthy("ends with code " + process.exitCode());
         } finally {
             process.group().signal(PosixSignal.KILL);
         }

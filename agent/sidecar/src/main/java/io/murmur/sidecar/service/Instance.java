@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param agent the agent's name
  * @param zone the agent's zone
  * @param spec the service, with its address filled in
- * @param kept whether it was registered through the API, so that the agent restores it from this entry after a restart
+ * @param persistent whether it was registered through the API, so that the agent restores it from this entry after a restart
  * @param health the result of the last check
  * @param version the version of the entry; 0 before it is published
  */
 public record Instance(
-        long owner, String agent, Zone zone, ServiceSpec spec, boolean kept, CheckResult health, long version) {
+        long owner, String agent, Zone zone, ServiceSpec spec, boolean persistent, CheckResult health, long version) {
     private static final String COMMAND = "command";
 
     public InetAddress address() {
@@ -43,7 +43,7 @@ public record Instance(
         values.put("zone", zone.label());
         values.put("address", spec.address());
         values.put("port", Integer.toString(spec.port()));
-        values.put("kept", Boolean.toString(kept));
+        values.put("kept", Boolean.toString(persistent));
         values.put("healthy", Boolean.toString(health.healthy()));
         values.put("reason", health.reason());
         values.put("http", check.http());
@@ -59,12 +59,12 @@ public record Instance(
             values.put("within", check.within().toString());
         }
         values.values().removeIf(String::isEmpty);
-        return new Facts(values, spec.tags()).encode();
+        return new EntryFields(values, spec.tags()).encode();
     }
 
     /** Decodes an instance, or returns null if the value is malformed. */
     static @Nullable Instance read(long owner, long version, String name, String id, byte[] value) {
-        Facts facts = Facts.read(value);
+        EntryFields facts = EntryFields.read(value);
         if (facts == null || !IpLiteral.isOne(facts.value("address"))) {
             return null;
         }
@@ -90,7 +90,7 @@ public record Instance(
         }
     }
 
-    private static CheckSpec check(Facts facts) {
+    private static CheckSpec check(EntryFields facts) {
         CheckSpec none = CheckSpec.NONE;
         return new CheckSpec(
                 facts.value("http"),
@@ -101,7 +101,7 @@ public record Instance(
                 duration(facts, "within", none.within()));
     }
 
-    private static ConfigDuration duration(Facts facts, String name, ConfigDuration fallback) {
+    private static ConfigDuration duration(EntryFields facts, String name, ConfigDuration fallback) {
         String text = facts.value(name);
         return text.isEmpty() ? fallback : ConfigDuration.parse(text);
     }

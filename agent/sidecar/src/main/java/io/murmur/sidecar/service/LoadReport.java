@@ -1,19 +1,12 @@
 package io.murmur.sidecar.service;
 
-import io.murmur.sidecar.publish.Publisher;
-import io.murmur.protocol.agent.EntryDraft;
 import io.murmur.protocol.choice.AgentCondition;
-import io.murmur.protocol.ending.Lifetime;
-import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.state.Entry;
-import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.health.MachineLoad;
-import io.murmur.sidecar.node.Condition;
-import io.murmur.sidecar.node.Creation;
 import io.murmur.sidecar.node.NetworkWatch.Answered;
 import io.murmur.sidecar.node.Node;
-import java.util.concurrent.CompletableFuture;
+import io.murmur.sidecar.publish.Publisher;
 
 /** Publishes the host's load and the agent's round-trip latency, if {@code agent.load} is set. */
 public final class LoadReport {
@@ -35,7 +28,7 @@ public final class LoadReport {
         AgentCondition published = entry == null ? null : AgentCondition.read(entry);
         AgentCondition sample = AgentCondition.of(Math.max(0, MachineLoad.now()), latencyNanos());
         AgentCondition next = published == null || sample.isNews(published) ? sample : published;
-        var _ = publisher.publish(AgentCondition.NAME, Bytes.of(next.encode()), OwnLifetime.ofFact(node.config()));
+        var _ = publisher.publish(AgentCondition.NAME, Bytes.of(next.encode()), OwnLifetime.ofMetadata(node.config()));
     }
 
     /** Returns the median round-trip time of the recent exchanges. */

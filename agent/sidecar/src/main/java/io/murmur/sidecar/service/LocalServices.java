@@ -1,11 +1,11 @@
 package io.murmur.sidecar.service;
 
-import io.murmur.sidecar.publish.Publisher;
 import io.murmur.config.ServiceConfig;
 import io.murmur.config.ServiceSpec;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.publish.Publisher;
 import io.murmur.sidecar.service.ServiceRefusal.Reason;
 import io.murmur.sidecar.transport.Addresses;
 import java.lang.System.Logger;
@@ -30,8 +30,8 @@ final class LocalServices implements AutoCloseable {
     /** The longest that a first check may delay the publication of a service. */
     private static final long FIRST_CHECK_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
-    private static final CheckResult UNCHECKED = CheckResult.no("not checked yet");
-    private static final CheckResult LEFT = CheckResult.no("the agent has left");
+    private static final CheckResult UNCHECKED = CheckResult.unhealthy("not checked yet");
+    private static final CheckResult LEFT = CheckResult.unhealthy("the agent has left");
 
     private final Node node;
     private final Publisher publisher;
@@ -57,10 +57,10 @@ final class LocalServices implements AutoCloseable {
         }
 
         private String entryName() {
-return Catalogue.entryName(spec.name(), spec.ownId());
-}
+            return Catalogue.entryName(spec.name(), spec.ownId());
+        }
 
-private boolean isProbed() {
+        private boolean isProbed() {
             return !spec.check().host().isEmpty() || !spec.check().command().isEmpty();
         }
 
@@ -91,7 +91,8 @@ private boolean isProbed() {
      */
     synchronized CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws ServiceRefusal {
         if (!services.containsKey(service.label()) && !hasCapacity()) {
-            throw new ServiceRefusal(Reason.MANY, "an agent can have at most " + ServiceConfig.SERVICES_MAX + " services");
+            throw new ServiceRefusal(
+                    Reason.LIMIT, "an agent can have at most " + ServiceConfig.SERVICES_MAX + " services");
         }
         Registration before = services.get(service.label());
         Registration registration = add(service, true);
@@ -125,7 +126,10 @@ private boolean isProbed() {
             before.cancelChecks();
             var _ = registration.published.whenComplete(before::complete); // its caller may still be waiting
         }
-        if (before != null && before.health != null && before.spec.check().equals(service.check()) && registration.isSlow()) {
+        if (before != null
+                && before.health != null
+                && before.spec.check().equals(service.check())
+                && registration.isSlow()) {
             registration.health = before.health; // registering again must not drop the service from lookups
             var _ = publish(registration, before.health);
         }
@@ -145,7 +149,7 @@ private boolean isProbed() {
     }
 
     private static CheckResult ttlExpired(ServiceSpec service) {
-        return CheckResult.no("no heartbeat for " + service.check().ttl());
+        return CheckResult.unhealthy("no heartbeat for " + service.check().ttl());
     }
 
     private ServiceSpec withAddress(ServiceSpec service) {
@@ -227,9 +231,16 @@ private boolean isProbed() {
     }
 
     private CompletableFuture<@Nullable Outcome> publish(Registration registration, CheckResult result) {
-        Instance instance =
-                new Instance(node.self().id(), node.self().name(), node.self().zone(), registration.spec, registration.kept, result, 0);
-        return publisher.publish(registration.entryName(), instance.encode(), OwnLifetime.ofService(node.config()))
+        Instance instance = new Instance(
+                node.self().id(),
+                node.self().name(),
+                node.self().zone(),
+                registration.spec,
+                registration.kept,
+                result,
+                0);
+        return publisher
+                .publish(registration.entryName(), instance.encode(), OwnLifetime.ofService(node.config()))
                 .whenComplete(registration::complete);
     }
 

@@ -13,7 +13,7 @@ public final class OwnLifetime {
     private OwnLifetime() {}
 
     /** Returns the lifetime of an agent's tags, load, and report of dead members. */
-    static Lifetime ofFact(Config config) {
+    static Lifetime ofMetadata(Config config) {
         return Publisher.ephemeral(config, WEEK);
     }
 

@@ -62,17 +62,19 @@ final class RemoteAgents {
         Set<Long> dead = liveness.report(self, leader, agent -> Liveness.status(view.roster(), agent));
         var _ = dead.isEmpty()
                 ? publisher.withdraw(REPORT)
-                : publisher.publish(REPORT, encode(dead), OwnLifetime.ofFact(node.config()));
+                : publisher.publish(REPORT, encode(dead), OwnLifetime.ofMetadata(node.config()));
     }
 
     private static Bytes encode(Set<Long> dead) {
         Map<String, String> fields = new TreeMap<>();
-        dead.stream().limit(Liveness.REPORTED_MAX).forEach(id -> fields.put(HexFormat.of().toHexDigits(id), "dead"));
-        return new Facts(fields, Tags.NONE).encode();
+        dead.stream()
+                .limit(Liveness.REPORTED_MAX)
+                .forEach(id -> fields.put(HexFormat.of().toHexDigits(id), "dead"));
+        return new EntryFields(fields, Tags.NONE).encode();
     }
 
     private static @Nullable Report decode(String name, Entry entry) {
-        Facts facts = Facts.read(entry.value());
+        EntryFields facts = EntryFields.read(entry.value());
         if (facts == null) {
             return null;
         }

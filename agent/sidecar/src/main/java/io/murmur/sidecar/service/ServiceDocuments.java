@@ -72,7 +72,9 @@ public final class ServiceDocuments {
                     instance.spec().check().equals(CheckSpec.NONE)
                             ? null
                             : instance.spec().check().toString(),
-                    instance.spec().tags().isEmpty() ? null : instance.spec().tags().values());
+                    instance.spec().tags().isEmpty()
+                            ? null
+                            : instance.spec().tags().values());
         }
     }
 

@@ -11,7 +11,7 @@ public final class ServiceRefusal extends Exception {
         /** The service is defined in the configuration file. */
         FILE,
         /** The agent already has the maximum number of services. */
-        MANY
+        LIMIT
     }
 
     ServiceRefusal(Reason reason, String message) {

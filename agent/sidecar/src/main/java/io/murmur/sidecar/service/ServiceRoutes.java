@@ -1,7 +1,5 @@
 package io.murmur.sidecar.service;
 
-import java.util.Set;
-import io.murmur.sidecar.http.LatestValueStream;
 import static io.murmur.sidecar.http.ProblemKind.FILE;
 import static io.murmur.sidecar.http.ProblemKind.NOT_FOUND;
 import static io.murmur.sidecar.http.ProblemKind.REACH;
@@ -19,7 +17,7 @@ import io.murmur.sidecar.http.ApiException;
 import io.murmur.sidecar.http.ApiRequest;
 import io.murmur.sidecar.http.ApiResponse;
 import io.murmur.sidecar.http.Documents;
-import io.murmur.sidecar.http.EventStream;
+import io.murmur.sidecar.http.LatestValueStream;
 import io.murmur.sidecar.http.Parameter;
 import io.murmur.sidecar.http.Parameter.Choice;
 import io.murmur.sidecar.http.Parameter.Range;
@@ -40,6 +38,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -49,10 +48,14 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
     private static final int ALL = 10_000;
     private static final Search EVERYTHING = new Search(List.of(), true, false, ALL);
 
-    private static final Parameter ID =
-            new Parameter("id", false, "The id of the instance, if it differs from the service's name.", Text.ANY, null);
+    private static final Parameter ID = new Parameter(
+            "id", false, "The id of the instance, if it differs from the service's name.", Text.ANY, null);
     private static final Parameter HEALTH = new Parameter(
-            "health", false, "`good` returns only healthy instances, `any` returns all.", new Choice("good", "any"), "good");
+            "health",
+            false,
+            "`good` returns only healthy instances, `any` returns all.",
+            new Choice("good", "any"),
+            "good");
     private static final Parameter ORDER = new Parameter(
             "order",
             false,
@@ -134,7 +137,7 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         return ApiResponse.json(200, document(name, search));
     }
 
-    private InstancesDocument document( String name, Search search) {
+    private InstancesDocument document(String name, Search search) {
         return new InstancesDocument(
                 name,
                 services.find(name, search).stream().map(InstanceDocument::of).toList());
@@ -144,10 +147,12 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         String name = name(request);
         Search search = search(request);
         long heartbeatNanos = node.config().api().heartbeat().nanos();
-        return LatestValueStream.response("service", heartbeatNanos, services::addListener, services::removeListener, () -> {
-            InstancesDocument document = document(name, search);
-            return new LatestValueStream.Snapshot(document, Set.copyOf(document.instances())); // order alone is no change
-        });
+        return LatestValueStream.response(
+                "service", heartbeatNanos, services::addListener, services::removeListener, () -> {
+                    InstancesDocument document = document(name, search);
+                    return new LatestValueStream.Snapshot(
+                            document, Set.copyOf(document.instances())); // order alone is no change
+                });
     }
 
     private ApiResponse targets(ApiRequest request) throws ApiException {
@@ -176,7 +181,8 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         Map<String, String> tags = new TreeMap<>(services.tags(instance.owner()).values());
         tags.putAll(instance.spec().tags().values());
         tags.forEach((name, value) -> labels.put("__meta_murmur_tag_" + name.replaceAll("[^A-Za-z0-9_]", "_"), value));
-        String endpoint = new HostPort(instance.spec().address(), instance.spec().port()).toString();
+        String endpoint =
+                new HostPort(instance.spec().address(), instance.spec().port()).toString();
         return new TargetDocument(List.of(endpoint), labels);
     }
 
@@ -199,7 +205,7 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         } catch (ServiceRefusal e) {
             throw toApiException(e);
         }
-        for (Instance instance : services.own()) {
+        for (Instance instance : services.localInstances()) {
             if (instance.spec().label().equals(service.label())) {
                 return ApiResponse.json(200, InstanceDocument.of(instance));
             }
@@ -231,7 +237,7 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
     }
 
     private ApiResponse beat(ApiRequest request) throws ApiException {
-        if (!services.beat(label(request))) {
+        if (!services.heartbeat(label(request))) {
             throw new ApiException(Problem.notFound("this agent has no service " + label(request) + " with a ttl"));
         }
         return ApiResponse.nothing();
@@ -241,7 +247,7 @@ public record ServiceRoutes(Node node, Services services, Entries entries) imple
         ProblemKind kind = switch (e.reason()) {
             case REACH -> REACH;
             case FILE -> FILE;
-            case MANY -> SERVICES;
+            case LIMIT -> SERVICES;
         };
         return new ApiException(Problem.of(kind, String.valueOf(e.getMessage())));
     }

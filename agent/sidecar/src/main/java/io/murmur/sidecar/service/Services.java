@@ -1,7 +1,5 @@
 package io.murmur.sidecar.service;
 
-import io.murmur.sidecar.publish.Liveness;
-import io.murmur.sidecar.publish.Publisher;
 import io.murmur.config.Config;
 import io.murmur.config.HostPort;
 import io.murmur.config.IpLiteral;
@@ -9,11 +7,12 @@ import io.murmur.config.ServiceSpec;
 import io.murmur.config.Tags;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.choice.AgentCondition;
-import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.publish.Liveness;
+import io.murmur.sidecar.publish.Publisher;
 import io.murmur.sidecar.service.ServiceRefusal.Reason;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,10 +36,10 @@ public final class Services implements Feature {
 
     private final Node node;
     private final Catalogue catalogue;
-    private final Nearness nearness;
+    private final Proximity nearness;
     private final Publisher publisher;
     private final LocalServices local;
-    
+
     private @Nullable Config applied;
     private Tags tags = Tags.NONE;
     private long ticks;
@@ -53,10 +52,10 @@ public final class Services implements Feature {
     public Services(Node node, Catalogue catalogue) {
         this.node = node;
         this.catalogue = catalogue;
-        this.nearness = new Nearness(node);
+        this.nearness = new Proximity(node);
         this.publisher = new Publisher(node);
         this.local = new LocalServices(node, publisher);
-        
+
         catalogue.restore(node.view().state());
     }
 
@@ -106,7 +105,8 @@ public final class Services implements Feature {
 
     private boolean isAlive(Instance instance) {
         Status status = Liveness.status(node.view().roster(), instance.owner());
-        return Liveness.isAlive(status, node.config().hierarchical(), catalogue.remoteAgents().isAlive(instance));
+        return Liveness.isAlive(
+                status, node.config().hierarchical(), catalogue.remoteAgents().isAlive(instance));
     }
 
     /** Returns the load and latency that an agent has published, or null. */
@@ -141,7 +141,7 @@ public final class Services implements Feature {
      * @return the outcome of the write; null if the entry is already up to date
      */
     public CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws ServiceRefusal {
-        String refusal = Reach.of(node.config().services().reach()).refusal(service.check());
+        String refusal = CheckAllowlist.of(node.config().services().reach()).rejection(service.check());
         if (refusal != null) {
             throw new ServiceRefusal(Reason.REACH, refusal);
         }
@@ -158,17 +158,18 @@ public final class Services implements Feature {
     private void requireNotFromFile(String label) throws ServiceRefusal {
         if (local.isFromFile(label)) {
             throw new ServiceRefusal(
-                    Reason.FILE, label + " is defined in the configuration file: change it there and run `murmur reload`");
+                    Reason.FILE,
+                    label + " is defined in the configuration file: change it there and run `murmur reload`");
         }
     }
 
     /** Records an application's heartbeat. Returns false if the agent has no such service with a TTL check. */
-    public boolean beat(String label) {
+    public boolean heartbeat(String label) {
         return local.heartbeat(label);
     }
 
     /** Returns this agent's published instances, healthy or not. */
-    public List<Instance> own() {
+    public List<Instance> localInstances() {
         return catalogue.instancesAt(node.self().id());
     }
 
@@ -181,11 +182,16 @@ public final class Services implements Feature {
     public synchronized CompletableFuture<@Nullable Outcome> retag(UnaryOperator<Tags> change) {
         Tags next = change.apply(tags);
         tags = next;
-        return next.isEmpty() ? publisher.withdraw(Catalogue.TAGS) : publisher.publish(Catalogue.TAGS, new Facts(Map.of(), next).encode(), OwnLifetime.ofFact(node.config()));
+        return next.isEmpty()
+                ? publisher.withdraw(Catalogue.TAGS)
+                : publisher.publish(
+                        Catalogue.TAGS,
+                        new EntryFields(Map.of(), next).encode(),
+                        OwnLifetime.ofMetadata(node.config()));
     }
 
     /** Returns this agent's current tags. */
-    public synchronized Tags ownTags() {
+    public synchronized Tags localTags() {
         return tags;
     }
 
@@ -203,7 +209,7 @@ public final class Services implements Feature {
         }
         if (now.hierarchical()) {
             // Ticks serve as seconds, so neither a wrong clock nor a pause of this agent times out the others.
-catalogue.remoteAgents().tick(ticks, catalogue.newestVersions(), node, publisher);
+            catalogue.remoteAgents().tick(ticks, catalogue.newestVersions(), node, publisher);
         }
     }
 
@@ -231,12 +237,13 @@ catalogue.remoteAgents().tick(ticks, catalogue.newestVersions(), node, publisher
      */
     private void restore(List<ServiceSpec> configured) {
         List<String> labels = configured.stream().map(ServiceSpec::label).toList();
-        Reach reach = Reach.of(node.config().services().reach());
-        for (Instance last : own()) {
-            if (last.kept() && reach.refusal(last.spec().check()) == null && local.hasCapacity()) {
+        CheckAllowlist reach = CheckAllowlist.of(node.config().services().reach());
+        for (Instance last : localInstances()) {
+            if (last.persistent() && reach.rejection(last.spec().check()) == null && local.hasCapacity()) {
                 local.restore(last);
             } else if (!labels.contains(last.spec().label())) {
-                var _ = publisher.withdraw(Catalogue.entryName(last.spec().name(), last.spec().ownId()));
+                var _ = publisher.withdraw(
+                        Catalogue.entryName(last.spec().name(), last.spec().ownId()));
             }
         }
     }

@@ -74,8 +74,8 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
         var _ = where(request); // validates the conditions
         String where = String.join(",", request.all(WHERE));
         if (where.getBytes(StandardCharsets.UTF_8).length > Audience.WHERE_BYTES_MAX) {
-            throw new ApiException(Problem.badRequest(
-                    "the tag conditions may total at most " + Audience.WHERE_BYTES_MAX + " bytes"));
+            throw new ApiException(
+                    Problem.badRequest("the tag conditions may total at most " + Audience.WHERE_BYTES_MAX + " bytes"));
         }
         return new Audience(zone == null ? Zone.NONE : new Zone(zone), where);
     }
@@ -94,6 +94,6 @@ public record TagRoutes(Services services, Entries entries) implements Feature {
     }
 
     private ApiResponse document() {
-        return ApiResponse.json(200, new TagsDocument(services.ownTags().values()));
+        return ApiResponse.json(200, new TagsDocument(services.localTags().values()));
     }
 }

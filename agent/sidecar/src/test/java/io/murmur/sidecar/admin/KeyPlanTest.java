@@ -36,22 +36,22 @@ class KeyPlanTest {
 
     @Test
     void anAgentDecryptsANewKeyWithAnOldOne() {
-        assertEquals(ring(OLD, NEW), sent(added).follow(old));
+        assertEquals(ring(OLD, NEW), sent(added).applyTo(old));
     }
 
     @Test
     void anAgentWithOnlyTheOldKeyCatchesUpUntilThatKeyIsRemoved() {
         KeyPlan used = KeyPlan.of(List.of(Keyring.number(NEW), Keyring.number(OLD)), added);
-        assertEquals(ring(NEW, OLD), sent(used).follow(old));
+        assertEquals(ring(NEW, OLD), sent(used).applyTo(old));
         KeyPlan removed = KeyPlan.of(List.of(Keyring.number(NEW)), used);
-        assertEquals(ring(NEW), sent(removed).follow(ring(NEW, OLD)));
-        assertEquals(old, sent(removed).follow(old), "it cannot open the new one any more, and keeps what it has");
+        assertEquals(ring(NEW), sent(removed).applyTo(ring(NEW, OLD)));
+        assertEquals(old, sent(removed).applyTo(old), "it cannot open the new one any more, and keeps what it has");
     }
 
     @Test
     void aKeyringEditedByHandOverridesThePlan() {
         Keyring byHand = ring(OLD, Keyring.generate(RANDOM));
-        assertEquals(byHand, added.follow(byHand));
+        assertEquals(byHand, added.applyTo(byHand));
     }
 
     @Test
@@ -78,7 +78,8 @@ class KeyPlanTest {
         }
         String first = Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, 32));
         String second = Base64.getEncoder().encodeToString(Arrays.copyOfRange(bytes, 32, 64));
-        assertEquals(Keyring.of("fixture", List.of(second, first)), read.follow(Keyring.of("fixture", List.of(first))));
+        assertEquals(
+                Keyring.of("fixture", List.of(second, first)), read.applyTo(Keyring.of("fixture", List.of(first))));
         assertEquals(List.of(0x1234), read.retired());
     }
 

@@ -127,8 +127,8 @@ class KeyRotationIT {
     }
 
     private static int rotate(RotatingSwarm swarm, int old) throws OperationException {
-        SwarmKeys first = swarm.agents().getFirst().operations().keys();
-        SwarmKeys last = swarm.agents().getLast().operations().keys();
+        KeyRotation first = swarm.agents().getFirst().operations().keys();
+        KeyRotation last = swarm.agents().getLast().operations().keys();
         int next = first.add();
         awaitKeys(swarm, old, next);
         assertEquals(
@@ -148,7 +148,7 @@ class KeyRotationIT {
             swarm.start();
             swarm.start();
             awaitAll(swarm, 2);
-            SwarmKeys keys = swarm.agents().getFirst().operations().keys();
+            KeyRotation keys = swarm.agents().getFirst().operations().keys();
             int old = numbers(swarm.agents().getFirst()).getFirst();
             int next = keys.add();
             keys.use(next);
@@ -166,7 +166,7 @@ class KeyRotationIT {
             Sidecar other = swarm.start();
             awaitAll(swarm, 2);
             Files.delete(swarm.file(1));
-            SwarmKeys keys = swarm.agents().getFirst().operations().keys();
+            KeyRotation keys = swarm.agents().getFirst().operations().keys();
             int next = keys.add();
             OperationException cut = assertThrows(OperationException.class, () -> keys.use(next));
             assertEquals(Reason.CUT, cut.reason());
@@ -174,8 +174,10 @@ class KeyRotationIT {
             Files.copy(swarm.file(0), swarm.file(1));
             assertEquals(
                     List.of("security.keyFile"),
-                    other.operations().reload().now().taken());
-            await("it has published the new key", () -> keys.holders().getLast().numbers().contains(next));
+                    other.operations().reload().now().applied());
+            await(
+                    "it has published the new key",
+                    () -> keys.holders().getLast().numbers().contains(next));
             keys.use(next);
             assertEquals(next, numbers(other).getFirst());
         }

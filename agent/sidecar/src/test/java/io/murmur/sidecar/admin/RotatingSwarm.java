@@ -76,7 +76,8 @@ final class RotatingSwarm implements AutoCloseable {
                 """.formatted(number, seed);
         Config config = ConfigReader.read("rotating.yaml", yaml, Map.of());
         FileSource source = new FileSource(config, new KeyFile(file));
-        Sidecar started = Sidecar.start(config, source.keyring(config), source, "test", List.of(new SuspicionRecorder()));
+        Sidecar started =
+                Sidecar.start(config, source.keyring(config), source, "test", List.of(new SuspicionRecorder()));
         agents.add(started);
         return started;
     }

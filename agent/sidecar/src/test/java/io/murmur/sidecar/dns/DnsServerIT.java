@@ -1,20 +1,17 @@
 package io.murmur.sidecar.dns;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
-import io.murmur.config.ConfigReader;
 import io.murmur.config.ServiceSpec;
 import io.murmur.schema.MurmurAttributes.DnsOutcome;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.service.Services;
 import io.murmur.sidecar.testing.Eventually;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -26,12 +23,10 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -57,7 +52,7 @@ class DnsServerIT {
     private static final int MANY = 60;
 
     private static final TestSwarm SWARM = new TestSwarm();
-private static Sidecar sidecar = start();
+    private static Sidecar sidecar = start();
     private static InetSocketAddress server = server();
 
     private static Sidecar start() {
@@ -173,7 +168,8 @@ private static Sidecar sidecar = start();
 
     @Test
     void negativeResponsesCarryAnSoaRecord() throws IOException {
-        assertEquals(new Header(0x8503, 0, 1, query("nobody.member.murmur", A).bytes()), query("nobody.member.murmur", A));
+        assertEquals(
+                new Header(0x8503, 0, 1, query("nobody.member.murmur", A).bytes()), query("nobody.member.murmur", A));
         for (String name : List.of("no.service.murmur", "x.addr.murmur", "else.murmur")) {
             Header header = query(name, A);
             assertEquals(NXDOMAIN, header.code(), name);
@@ -306,8 +302,10 @@ private static Sidecar sidecar = start();
     void anAgentThatHasNotJoinedFailsInsteadOfDenyingAName() throws Exception {
         try (DatagramSocket silent = new DatagramSocket(0, server.getAddress());
                 TestSwarm other = new TestSwarm()) {
-            Sidecar joining = other.start("{agent: {join: ['127.0.0.1:%d']}, dns: {bind: '127.0.0.1:0'}}".formatted(silent.getLocalPort()));
-            byte[] response = exchange(Objects.requireNonNull(joining.dns()).bound(), question("web.service.murmur", A));
+            Sidecar joining = other.start(
+                    "{agent: {join: ['127.0.0.1:%d']}, dns: {bind: '127.0.0.1:0'}}".formatted(silent.getLocalPort()));
+            byte[] response =
+                    exchange(Objects.requireNonNull(joining.dns()).bound(), question("web.service.murmur", A));
             URI targets = URI.create("http://127.0.0.1:%d/v1/targets"
                     .formatted(Objects.requireNonNull(joining.api()).bound().getPort()));
 

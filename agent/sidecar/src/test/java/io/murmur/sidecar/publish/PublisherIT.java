@@ -98,7 +98,9 @@ class PublisherIT implements Observer {
     @Test
     void retriesARejectedWriteUntilItIsWithdrawn() {
         Bytes tooLarge = Bytes.of(new byte[1 << 20]);
-        assertInstanceOf(Outcome.Refused.class, publisher.publish(NAME, tooLarge, Lifetime.FOREVER).join());
+        assertInstanceOf(
+                Outcome.Refused.class,
+                publisher.publish(NAME, tooLarge, Lifetime.FOREVER).join());
         publisher.reconcile();
         publisher.withdraw(NAME).join();
         publisher.reconcile();
@@ -122,7 +124,9 @@ class PublisherIT implements Observer {
     @Test
     void rewritesUnchangedEntriesOnRequest() {
         for (String name : List.of("/x/1", "/x/2", "/y")) {
-            publisher.publish(NAME + name, bytes(name.substring(1, 2)), Lifetime.FOREVER).join();
+            publisher
+                    .publish(NAME + name, bytes(name.substring(1, 2)), Lifetime.FOREVER)
+                    .join();
         }
         publisher.renew(NAME + "/x", 1);
         publisher.republish(NAME + "/y", bytes("y"), Lifetime.FOREVER).join();
@@ -133,7 +137,8 @@ class PublisherIT implements Observer {
     @Test
     void renewsAnEntryAfterHalfOfItsTtl() {
         publisher.publish(NAME, bytes("a"), new Lifetime(4_000, false)).join();
-        long firstMillis = Version.millis(requireNonNull(publisher.current(NAME)).version());
+        long firstMillis =
+                Version.millis(requireNonNull(publisher.current(NAME)).version());
         Eventually.until(() -> {
             publisher.reconcile();
             return writes.size() > 1;

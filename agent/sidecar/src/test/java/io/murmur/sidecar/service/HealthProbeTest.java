@@ -47,9 +47,9 @@ class HealthProbeTest {
         try {
             assertEquals(CheckResult.HEALTHY, run(check));
             status.set(503);
-            assertEquals(CheckResult.no("answers 503"), run(check));
+            assertEquals(CheckResult.unhealthy("answers 503"), run(check));
             status.set(302);
-            assertEquals(CheckResult.no("answers 302"), run(check));
+            assertEquals(CheckResult.unhealthy("answers 302"), run(check));
             assertEquals(0, followed.get());
         } finally {
             server.stop(0);
@@ -80,9 +80,10 @@ class HealthProbeTest {
     void aCommandRunsWithoutAShell() throws Exception {
         Path made = folder.resolve("made");
         assertEquals(CheckResult.HEALTHY, run("command: [/bin/sh, -c, 'test $MURMUR_SERVICE:$MURMUR_PORT = web:80']"));
-        assertEquals(CheckResult.no("ends with code 1"), run("command: [/bin/false, '; touch " + made + "']"));
+        assertEquals(CheckResult.unhealthy("ends with code 1"), run("command: [/bin/false, '; touch " + made + "']"));
         assertFalse(Files.exists(made));
-        assertEquals(CheckResult.no("took longer than 100ms"), run("command: [/bin/sleep, '60'], within: 100ms"));
+        assertEquals(
+                CheckResult.unhealthy("took longer than 100ms"), run("command: [/bin/sleep, '60'], within: 100ms"));
         assertFalse(run("command: [" + folder.resolve("nothing") + "]").healthy());
     }
 }

@@ -1,6 +1,5 @@
 package io.murmur.sidecar.service;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import static io.murmur.sidecar.http.Requests.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,16 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.config.Config;
-import io.murmur.config.ConfigReader;
-import io.murmur.config.HostPort;
-import io.murmur.config.Tags;
 import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Json;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.service.ServiceDocuments.InstanceDocument;
 import io.murmur.sidecar.service.ServiceDocuments.InstancesDocument;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,10 +22,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -158,10 +151,10 @@ class ServicesIT {
         await(Requests.to(first), "silent/watch", List::isEmpty);
         swarm.leave(first);
         Requests again = Requests.to(swarm.start(config));
-            assertEquals(1, await(again, "web/watch", some -> !some.isEmpty()).size());
-            HttpRequest.Builder beat = again.request("/v1/services/web/beat").POST(BodyPublishers.noBody());
-            assertEquals(204, again.send(beat).statusCode());
-            assertEquals(List.of(), await(again, "silent/watch", some -> true), "a restart is no heartbeat");
+        assertEquals(1, await(again, "web/watch", some -> !some.isEmpty()).size());
+        HttpRequest.Builder beat = again.request("/v1/services/web/beat").POST(BodyPublishers.noBody());
+        assertEquals(204, again.send(beat).statusCode());
+        assertEquals(List.of(), await(again, "silent/watch", some -> true), "a restart is no heartbeat");
     }
 
     @Test

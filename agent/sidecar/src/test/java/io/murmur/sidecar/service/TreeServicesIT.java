@@ -1,24 +1,18 @@
 package io.murmur.sidecar.service;
 
-import io.murmur.sidecar.testing.TestSwarm;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.Config;
-import io.murmur.config.ConfigReader;
 import io.murmur.config.ServiceSpec;
 import io.murmur.hierarchical.agent.TreeView;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.service.Services.Search;
-import java.security.SecureRandom;
-import java.util.ArrayList;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -79,11 +73,12 @@ class TreeServicesIT {
      */
     private Apart register(Comparator<Integer> bySize) throws Exception {
         for (int i = 0; i < AGENTS; i++) {
-             swarm.start("{swarm: {topology: hierarchical}, tree: {groupMax: 4, groupMin: 2}, api: {enabled: false}}");
+            swarm.start("{swarm: {topology: hierarchical}, tree: {groupMax: 4, groupMin: 2}, api: {enabled: false}}");
         }
         await("groups form", () -> swarm.agents().stream().allMatch(TreeServicesIT::settled));
         Sidecar owner = Collections.min(
-                swarm.agents(), Comparator.comparing(one -> one.node().view().roster().live(), bySize));
+                swarm.agents(),
+                Comparator.comparing(one -> one.node().view().roster().live(), bySize));
         Sidecar seeker = swarm.agents().stream()
                 .filter(other -> group(other) != group(owner))
                 .findFirst()

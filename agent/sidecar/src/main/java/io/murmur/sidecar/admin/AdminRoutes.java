@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The admin routes: reload, key rotation, version and health. */
-public record OperationRoutes(Node node, Operations operations, String version) implements Feature {
+public record AdminRoutes(Node node, Operations operations, String version) implements Feature {
     /** A key rotation step. Returns the number of the affected key, or null if it changes nothing. */
     @FunctionalInterface
     private interface Step {
@@ -41,12 +41,10 @@ public record OperationRoutes(Node node, Operations operations, String version) 
         Route version = Route.get("/v1/version", request -> showVersion())
                 .does("Returns the agent's identity and version.")
                 .tells(VersionDocument.class);
-        return Stream.of(reloadAndKeyRoutes(), List.of(version), new Health(node).routes(true))
+        return Stream.of(reloadAndKeyRoutes(), List.of(version), new HealthRoutes(node).routes(true))
                 .flatMap(List::stream)
                 .toList();
     }
-
-    
 
     private ApiResponse showVersion() {
         Member self = node.self();
@@ -127,8 +125,7 @@ public record OperationRoutes(Node node, Operations operations, String version) 
 
     private static int number(String text) throws ApiException {
         if (text.length() != 4 || !text.chars().allMatch(HexFormat::isHexDigit)) {
-            throw new ApiException(
-                    Problem.notFound("a key number has four hexadecimal digits, not \"" + text + "\""));
+            throw new ApiException(Problem.notFound("a key number has four hexadecimal digits, not \"" + text + "\""));
         }
         return HexFormat.fromHexDigits(text);
     }

@@ -7,12 +7,12 @@ import io.netty.channel.socket.DatagramPacket;
 import java.lang.System.Logger;
 
 /** Responds to queries over UDP. */
-final class DnsDatagrams extends SimpleChannelInboundHandler<DatagramPacket> {
-    private static final Logger LOG = System.getLogger(DnsDatagrams.class.getName());
+final class UdpQueryHandler extends SimpleChannelInboundHandler<DatagramPacket> {
+    private static final Logger LOG = System.getLogger(UdpQueryHandler.class.getName());
 
     private final Responder responder;
 
-    DnsDatagrams(Responder responder) {
+    UdpQueryHandler(Responder responder) {
         this.responder = responder;
     }
 

@@ -1,18 +1,17 @@
 package io.murmur.sidecar.admin;
 
-import io.murmur.sidecar.feature.Feature;
-import io.murmur.protocol.ending.Lifetime;
-import io.murmur.sidecar.publish.Publisher;
 import io.murmur.hierarchical.group.Census;
 import io.murmur.protocol.agent.Outcome;
+import io.murmur.protocol.ending.Lifetime;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
-import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.sidecar.admin.OperationException.Reason;
+import io.murmur.sidecar.feature.Feature;
 import io.murmur.sidecar.node.Counted;
 import io.murmur.sidecar.node.Node;
+import io.murmur.sidecar.publish.Publisher;
 import io.murmur.sidecar.security.KeyFile;
 import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.security.WrappedKey;
@@ -22,7 +21,6 @@ import java.nio.file.NoSuchFileException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -34,27 +32,27 @@ import java.util.stream.Stream;
  * agent saves the plan's keys to its key file, starts using them, and publishes their numbers. A step that would cut
  * off a live agent is rejected. Thread-safe.
  */
-public final class SwarmKeys implements Feature {
-    private static final Logger LOG = System.getLogger(SwarmKeys.class.getName());
+public final class KeyRotation implements Feature {
+    private static final Logger LOG = System.getLogger(KeyRotation.class.getName());
 
     /** How long a step waits for all agents. The response then shows which ones lag behind. */
     private static final long STEP_TIMEOUT_MILLIS = 5_000;
 
     private final Node node;
     private final ConfigSource source;
-    private final LiveKeys keys;
+    private final ActiveKeys keys;
     private final KeyEntries entries;
     private final SecureRandom random = new SecureRandom();
     private final Publisher publisher;
     private String lastWarning = "";
 
-    public SwarmKeys(ConfigSource source, LiveKeys keys, KeyEntries entries) {
+    public KeyRotation(ConfigSource source, ActiveKeys keys, KeyEntries entries) {
         this.node = keys.node();
         this.source = source;
         this.keys = keys;
         this.entries = entries;
         this.publisher = new Publisher(node);
-entries.restore(node.view().state());
+        entries.restore(node.view().state());
     }
 
     /**
@@ -163,7 +161,7 @@ entries.restore(node.view().state());
     private KeyPlan currentPlan() throws OperationException {
         tick();
         KeyPlan newest = entries.plan();
-        if (newest != null && !newest.follow(keys.ring()).equals(keys.ring())) {
+        if (newest != null && !newest.applyTo(keys.ring()).equals(keys.ring())) {
             throw new OperationException(
                     Reason.KEY_FILE,
                     "this agent could not apply the last key change: see its log, or use another agent");
@@ -212,7 +210,8 @@ entries.restore(node.view().state());
             if (matching < live) {
                 throw new OperationException(
                         Reason.CUT,
-                        why.formatted("some of other groups, since only " + matching + " of " + live + " agents have reported matching keys"));
+                        why.formatted("some of other groups, since only " + matching + " of " + live
+                                + " agents have reported matching keys"));
             }
         }
     }
@@ -233,13 +232,13 @@ entries.restore(node.view().state());
         if (counted instanceof Counted.Answered(Census census) && !census.partial()) {
             return census.summary().live();
         }
-        throw new OperationException(
-                Reason.BUSY, "no leader knows how many agents there are; retry shortly");
+        throw new OperationException(Reason.BUSY, "no leader knows how many agents there are; retry shortly");
     }
 
     private void publishPlan(KeyPlan plan) throws OperationException {
         try {
-            Outcome outcome = publisher.writeOnce(KeyEntries.PLAN, Bytes.of(plan.encode()), Lifetime.FOREVER)
+            Outcome outcome = publisher
+                    .writeOnce(KeyEntries.PLAN, Bytes.of(plan.encode()), Lifetime.FOREVER)
                     .join();
             if (outcome instanceof Outcome.Refused(Refusal reason)) {
                 throw new OperationException(Reason.BUSY, "the agent cannot accept writes: " + reason);
@@ -267,11 +266,13 @@ entries.restore(node.view().state());
         synchronized (keys) {
             KeyPlan plan = entries.plan();
             if (plan != null) {
-                adopt(plan.follow(keys.ring()));
+                adopt(plan.applyTo(keys.ring()));
             }
             List<Integer> numbers = keys.ring().numbers();
             // A swarm that has only ever had one key needs no entry for each agent.
-            if (plan != null || numbers.size() > 1 || !entries.heldBy(node.self().id()).isEmpty()) {
+            if (plan != null
+                    || numbers.size() > 1
+                    || !entries.heldBy(node.self().id()).isEmpty()) {
                 var _ = publisher.publish(KeyEntries.HELD, KeyEntries.encode(numbers), Lifetime.FOREVER);
             }
         }
@@ -289,7 +290,7 @@ entries.restore(node.view().state());
                     + ". Change them by hand and run `murmur reload`");
             return;
         }
-        keys.take(node.config(), next);
+        keys.apply(node.config(), next);
         lastWarning = "";
         LOG.log(Logger.Level.INFO, "the swarm has changed its keys: this agent now has {0}", text(next));
     }

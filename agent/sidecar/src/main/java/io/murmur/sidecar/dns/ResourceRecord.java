@@ -13,12 +13,12 @@ import java.nio.charset.StandardCharsets;
 /**
  * A DNS resource record.
  *
- * @param name fully qualified, or {@link #ASKED}
+ * @param name fully qualified, or {@link #QUERY_NAME}
  * @param data the RDATA, in wire format
  */
-record Resource(String name, DnsRecordType type, Bytes data) {
+record ResourceRecord(String name, DnsRecordType type, Bytes data) {
     /** Stands for the queried name, which is written as a compression pointer (RFC 1035, 4.1.4). */
-    static final String ASKED = "";
+    static final String QUERY_NAME = "";
 
     /** The question directly follows the 12-byte header. */
     private static final int POINTER_TO_QUESTION = 0xC00C;
@@ -26,37 +26,37 @@ record Resource(String name, DnsRecordType type, Bytes data) {
     /** The fields between name and data: type, class, TTL and length. */
     private static final int HEAD_BYTES = 10;
 
-    static Resource address(String name, InetAddress address) {
-        return new Resource(
+    static ResourceRecord address(String name, InetAddress address) {
+        return new ResourceRecord(
                 name,
                 address instanceof Inet4Address ? DnsRecordType.A : DnsRecordType.AAAA,
                 Bytes.of(address.getAddress()));
     }
 
     /** Returns an SRV record (RFC 2782). */
-    static Resource service(int priority, int port, String target) {
+    static ResourceRecord service(int priority, int port, String target) {
         byte[] host = encoded(target);
         ByteBuffer data = ByteBuffer.allocate(6 + host.length);
         data.putShort((short) priority)
                 .putShort((short) 1)
                 .putShort((short) port)
                 .put(host);
-        return new Resource(ASKED, DnsRecordType.SRV, Bytes.of(data.array()));
+        return new ResourceRecord(QUERY_NAME, DnsRecordType.SRV, Bytes.of(data.array()));
     }
 
     /** Returns an NS record. */
-    static Resource nameServer(String server) {
-        return new Resource(ASKED, DnsRecordType.NS, Bytes.of(encoded(server)));
+    static ResourceRecord nameServer(String server) {
+        return new ResourceRecord(QUERY_NAME, DnsRecordType.NS, Bytes.of(encoded(server)));
     }
 
     /** Returns an SOA record (RFC 1035). Resolvers cache negative responses for {@code seconds} (RFC 2308). */
-    static Resource authority(String zone, String nameServer, int serial, int seconds) {
+    static ResourceRecord authority(String zone, String nameServer, int serial, int seconds) {
         byte[] server = encoded(nameServer);
         byte[] contact = encoded("operator." + zone);
         ByteBuffer data = ByteBuffer.allocate(server.length + contact.length + 20);
         data.put(server).put(contact).putInt(serial);
         data.putInt(3_600).putInt(600).putInt(86_400).putInt(seconds); // refresh, retry, expire, minimum
-        return new Resource(zone, DnsRecordType.SOA, Bytes.of(data.array()));
+        return new ResourceRecord(zone, DnsRecordType.SOA, Bytes.of(data.array()));
     }
 
     /** The name ends with a dot, so its last label is the empty one that terminates it. */
@@ -71,11 +71,11 @@ record Resource(String name, DnsRecordType type, Bytes data) {
 
     /** Returns the encoded length in bytes. */
     int length() {
-        return (name.equals(ASKED) ? Short.BYTES : name.length() + 1) + HEAD_BYTES + data.length();
+        return (name.equals(QUERY_NAME) ? Short.BYTES : name.length() + 1) + HEAD_BYTES + data.length();
     }
 
     void write(ByteBuf out, int seconds) {
-        if (name.equals(ASKED)) {
+        if (name.equals(QUERY_NAME)) {
             out.writeShort(POINTER_TO_QUESTION);
         } else {
             out.writeBytes(encoded(name));

@@ -5,11 +5,11 @@ import io.murmur.sidecar.node.Node;
 import io.murmur.sidecar.security.Keyring;
 
 /** The keyring that a running agent uses. Callers synchronise on this object while they change it. */
-public final class LiveKeys {
+public final class ActiveKeys {
     private final Node node;
     private volatile Keyring ring;
 
-    public LiveKeys(Node node, Keyring ring) {
+    public ActiveKeys(Node node, Keyring ring) {
         this.node = node;
         this.ring = ring;
     }
@@ -23,7 +23,7 @@ public final class LiveKeys {
     }
 
     /** Applies a keyring and the reloadable settings. Blocks until they are in effect. */
-    void take(Config config, Keyring next) {
+    void apply(Config config, Keyring next) {
         node.take(config, next).join();
         ring = next;
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The value of a service, tags or dead-member entry: a JSON object of scalar fields and tags. Unknown structures are
  * skipped, so later releases can add them.
  */
-record Facts(Map<String, String> values, Tags tags) {
+record EntryFields(Map<String, String> values, Tags tags) {
     private static final JsonFactory JSON = new JsonFactory();
     private static final String TAGS = "tags";
 
@@ -42,7 +42,7 @@ record Facts(Map<String, String> values, Tags tags) {
     }
 
     /** Decodes a value, or returns null if it is malformed. Other agents' entries are untrusted input. */
-    static @Nullable Facts read(byte[] bytes) {
+    static @Nullable EntryFields read(byte[] bytes) {
         try (JsonParser json = JSON.createParser(bytes)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 return null;
@@ -60,7 +60,7 @@ record Facts(Map<String, String> values, Tags tags) {
                     json.skipChildren();
                 }
             }
-            return new Facts(values, new Tags(tags));
+            return new EntryFields(values, new Tags(tags));
         } catch (IOException | IllegalArgumentException e) {
             return null;
         }

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param allowed the hosts in {@code services.reach}
  * @param isLocal whether an address belongs to this host
  */
-record Reach(List<String> allowed, Predicate<InetAddress> isLocal) {
+record CheckAllowlist(List<String> allowed, Predicate<InetAddress> isLocal) {
     private static final String LOCALHOST = "localhost";
 
     /** Allows this host and the given ones. */
-    static Reach of(List<String> allowed) {
-        return new Reach(allowed, Reach::isOfThisMachine);
+    static CheckAllowlist of(List<String> allowed) {
+        return new CheckAllowlist(allowed, CheckAllowlist::isOfThisMachine);
     }
 
     private static boolean isOfThisMachine(InetAddress address) {
@@ -34,7 +34,7 @@ record Reach(List<String> allowed, Predicate<InetAddress> isLocal) {
 
     /** Returns why a check is rejected, or null if it is allowed. Resolves no names. */
     @Nullable
-    String refusal(CheckSpec check) {
+    String rejection(CheckSpec check) {
         if (!check.command().isEmpty()) {
             return "command checks are accepted only from the configuration file, in services.register";
         }

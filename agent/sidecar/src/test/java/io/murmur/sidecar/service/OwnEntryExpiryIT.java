@@ -1,12 +1,9 @@
 package io.murmur.sidecar.service;
 
-import org.junit.jupiter.api.AfterEach;
-import io.murmur.sidecar.testing.TestSwarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.config.ConfigReader;
 import io.murmur.config.ServiceSpec;
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Entry;
@@ -15,19 +12,18 @@ import io.murmur.protocol.state.Version;
 import io.murmur.sidecar.http.Events;
 import io.murmur.sidecar.http.Requests;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Eventually;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** An agent's own entries are renewed while it lives, and removed once it is gone. */
 @Timeout(90)
-class LeftoversIT {
+class OwnEntryExpiryIT {
     private static final Services.Search ANY = new Services.Search(List.of(), true, false, 10);
 
     private final TestSwarm swarm = new TestSwarm();
@@ -39,7 +35,7 @@ class LeftoversIT {
 
     /** Starts an agent whose tombstone retention is seconds, so that TTLs are short. */
     private Sidecar start(String topology) {
-return swarm.start( """
+        return swarm.start("""
                 swarm: {topology: %s}
                 agent: {tags: {role: db}}
                 gossip: {driftMax: 1s, tombstone: 8s, interval: 50ms, quietIntervalMax: 500ms}
@@ -88,16 +84,15 @@ return swarm.start( """
     @Test
     void renewsAServiceInATreeBeforeItExpires() throws Exception {
         Sidecar ada = start("hierarchical");
-            Services services = ada.services();
-            Entry first = assertInstanceOf(
-                            Outcome.Written.class,
-                            services.register(ServiceSpec.read("web", "{port: 80}"))
-                                    .join())
-                    .entry();
-            long endMillis = ada.node().view().ends().endMillis(first);
+        Services services = ada.services();
+        Entry first = assertInstanceOf(
+                        Outcome.Written.class,
+                        services.register(ServiceSpec.read("web", "{port: 80}")).join())
+                .entry();
+        long endMillis = ada.node().view().ends().endMillis(first);
 
-            Eventually.until(() -> services.find("web", ANY).getFirst().version() > first.version());
+        Eventually.until(() -> services.find("web", ANY).getFirst().version() > first.version());
 
-            assertTrue(Version.millis(services.find("web", ANY).getFirst().version()) < endMillis);
+        assertTrue(Version.millis(services.find("web", ANY).getFirst().version()) < endMillis);
     }
 }

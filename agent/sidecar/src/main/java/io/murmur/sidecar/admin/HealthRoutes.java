@@ -12,12 +12,12 @@ import io.murmur.sidecar.node.View;
 import java.util.List;
 
 /** The health routes. Operators get exact state hashes; probes get a prompt response. */
-public final class Health {
+public final class HealthRoutes {
 
     private final Node node;
     private final StateHashes hashes;
 
-    public Health(Node node) {
+    public HealthRoutes(Node node) {
         this.node = node;
         this.hashes = new StateHashes(node);
     }
@@ -42,15 +42,15 @@ public final class Health {
 
     private ApiResponse exactResponse() {
         View view = node.view();
-        return response(view, StateHashes.Known.of(view.state()), false);
+        return response(view, StateHashes.Roots.of(view.state()), false);
     }
 
     private ApiResponse probeResponse(boolean liveness) {
-        return response(node.view(), hashes.soon(), liveness);
+        return response(node.view(), hashes.recent(), liveness);
     }
 
     /** @param liveness whether to respond with 200 if the agent is live but not ready */
-    private ApiResponse response(View view, StateHashes.Known hashes, boolean liveness) {
+    private ApiResponse response(View view, StateHashes.Roots hashes, boolean liveness) {
         List<TroubleDocument> troubles =
                 node.troubles().now().stream().map(TroubleDocument::of).toList();
         boolean ready = view.lifecycle() == Lifecycle.READY && node.troubles().ready();

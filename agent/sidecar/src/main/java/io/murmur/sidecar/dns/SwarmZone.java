@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  * <li>{@code 7f000001.addr.murmur.}: an address in hexadecimal, used as an SRV target.
  * </ul>
  */
-final class SwarmNames {
+final class SwarmZone {
     static final String ZONE = "murmur.";
 
     private static final String SERVICE = "service." + ZONE;
@@ -53,7 +53,7 @@ final class SwarmNames {
     private long cachedChanges;
     private long cachedAtNanos;
 
-    SwarmNames(Node node, Services services, InetAddress server) {
+    SwarmZone(Node node, Services services, InetAddress server) {
         this.server = server;
         this.node = node;
         this.services = services;
@@ -87,7 +87,7 @@ final class SwarmNames {
 
     private DnsReply apex(DnsRecordType type) {
         if (type.equals(DnsRecordType.NS)) {
-            return DnsReply.of(List.of(Resource.nameServer(NAME_SERVER)));
+            return DnsReply.of(List.of(ResourceRecord.nameServer(NAME_SERVER)));
         }
         return type.equals(DnsRecordType.SOA) ? DnsReply.of(List.of(authority())) : DnsReply.NO_DATA;
     }
@@ -108,8 +108,8 @@ final class SwarmNames {
     }
 
     /** Returns the zone's SOA record, which accompanies negative responses. */
-    Resource authority() {
-        return Resource.authority(
+    ResourceRecord authority() {
+        return ResourceRecord.authority(
                 ZONE, NAME_SERVER, (int) services.changes(), node.config().dns().ttlSeconds());
     }
 
@@ -170,7 +170,7 @@ final class SwarmNames {
         return DnsReply.of(addresses.stream()
                 .filter(address -> type.equals(DnsRecordType.ANY)
                         || type.equals(address instanceof Inet4Address ? DnsRecordType.A : DnsRecordType.AAAA))
-                .map(address -> Resource.address(Resource.ASKED, address))
+                .map(address -> ResourceRecord.address(ResourceRecord.QUERY_NAME, address))
                 .toList());
     }
 }

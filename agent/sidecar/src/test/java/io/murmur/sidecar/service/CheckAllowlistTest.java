@@ -12,9 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends no traffic. A loopback address that the test treats as non-local stands in for another host. */
-class ReachTest {
-    private static final Reach REACH =
-            new Reach(List.of("127.0.0.3"), address -> address.getHostAddress().equals("127.0.0.1"));
+class CheckAllowlistTest {
+    private static final CheckAllowlist REACH = new CheckAllowlist(
+            List.of("127.0.0.3"), address -> address.getHostAddress().equals("127.0.0.1"));
 
     private static CheckSpec check(String text) throws ConfigException {
         return ServiceSpec.read("web", "{port: 80, check: {" + text + "}}").check();
@@ -32,7 +32,7 @@ class ReachTest {
                 "every: 5s"
             })
     void allowsThisHostAndListedHosts(String text) throws ConfigException {
-        assertNull(REACH.refusal(check(text)));
+        assertNull(REACH.rejection(check(text)));
     }
 
     @ParameterizedTest
@@ -47,13 +47,13 @@ class ReachTest {
         String host = check(text).host();
         assertEquals(
                 "a check may contact only this host and those in services.reach, not " + host,
-                REACH.refusal(check(text)));
+                REACH.rejection(check(text)));
     }
 
     @Test
     void rejectsCommandChecks() throws ConfigException {
         assertEquals(
                 "command checks are accepted only from the configuration file, in services.register",
-                REACH.refusal(check("command: [/bin/true]")));
+                REACH.rejection(check("command: [/bin/true]")));
     }
 }

@@ -5,12 +5,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 
 /** Responds to queries over TCP. A message that is not a query closes the connection. */
-final class DnsConnection extends SimpleChannelInboundHandler<ByteBuf> {
+final class TcpQueryHandler extends SimpleChannelInboundHandler<ByteBuf> {
     static final int BYTES_MAX = 0xFFFF;
 
     private final Responder responder;
 
-    DnsConnection(Responder responder) {
+    TcpQueryHandler(Responder responder) {
         this.responder = responder;
     }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Orders instances by distance: local ones first, then by shared zone prefix, then by their agent's round-trip time.
  * Times are bucketed because they fluctuate.
  */
-final class Nearness {
+final class Proximity {
     private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The width of the first round-trip bucket. Each further bucket reaches about four times as far. */
     private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -27,7 +27,7 @@ final class Nearness {
     private final Node node;
     private volatile RoundTrips roundTrips = new RoundTrips(Long.MIN_VALUE, Map.of());
 
-    Nearness(Node node) {
+    Proximity(Node node) {
         this.node = node;
     }
 
@@ -53,8 +53,8 @@ final class Nearness {
         long self = node.self().id();
         Map<Distance, List<Instance>> ranks = new TreeMap<>();
         for (Instance instance : instances) {
-            Distance distance =
-                    new Distance(instance.owner() != self, -here.shared(instance.zone()), time(nanos.get(instance.owner())));
+            Distance distance = new Distance(
+                    instance.owner() != self, -here.shared(instance.zone()), time(nanos.get(instance.owner())));
             ranks.computeIfAbsent(distance, _ -> new ArrayList<>()).add(instance);
         }
         ranks.values().forEach(rank -> rank.sort(BY_ID));
