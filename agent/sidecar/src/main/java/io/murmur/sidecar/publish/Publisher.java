@@ -115,8 +115,8 @@ public final class Publisher {
 
     private boolean isCurrent(String name, Desired desired) {
         Entry entry = current(name);
-        if (entry == null) {
-            return desired.value == null;
+        if (entry == null || desired.value == null) {
+            return entry == null && desired.value == null;
         }
         long ttlMillis = desired.lifetime.millis();
         long remainingMillis = node.view().ends().endMillis(entry) - node.wallMillis(node.nowNanos());
