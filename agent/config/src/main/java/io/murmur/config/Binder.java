@@ -1,10 +1,13 @@
 package io.murmur.config;
 
+import static io.murmur.config.text.YamlReader.childPath;
+
 import io.murmur.config.text.ClosestWord;
 import io.murmur.config.text.ConfigProblem;
 import io.murmur.config.text.Yaml;
 import io.murmur.config.text.Yaml.Field;
 import io.murmur.config.text.Yaml.Mapping;
+import io.murmur.config.text.Yaml.Null;
 import io.murmur.config.text.Yaml.Scalar;
 import io.murmur.config.text.Yaml.Sequence;
 import java.lang.reflect.InvocationTargetException;
@@ -39,9 +42,9 @@ final class Binder {
             Object standard = Records.get(components[i], defaults);
             String name = components[i].getName();
             Field field = mapping.fields().get(name);
-            values[i] = field == null || field.value() == null
+            values[i] = field == null || field.value() instanceof Null
                     ? standard
-                    : value(components[i].getType(), standard, field.value(), join(path, name));
+                    : value(components[i].getType(), standard, field.value(), childPath(path, name));
         }
         return problems.size() > before ? defaults : make(defaults, values, mapping.at(), path);
     }
@@ -74,10 +77,10 @@ final class Binder {
     private Tags tags(Mapping mapping, String path) {
         Map<String, String> values = new TreeMap<>();
         mapping.fields().forEach((name, field) -> {
-            if (field.value() == null || field.value() instanceof Scalar) {
+            if (field.value() instanceof Null || field.value() instanceof Scalar) {
                 values.put(name, field.value() instanceof Scalar scalar ? scalar.text() : "");
             } else {
-                refuse("", field.at(), join(path, name), "expected a text");
+                refuse("", field.at(), childPath(path, name), "expected a text");
             }
         });
         try {
@@ -134,7 +137,7 @@ final class Binder {
                 Arrays.stream(components).map(RecordComponent::getName).toList();
         fields.forEach((name, field) -> {
             if (!known.contains(name)) {
-                problems.add(new ConfigProblem(field.at(), join(path, name), ClosestWord.unknown(name, known)));
+                problems.add(new ConfigProblem(field.at(), childPath(path, name), ClosestWord.unknown(name, known)));
             }
         });
     }
@@ -142,9 +145,5 @@ final class Binder {
     <T> T refuse(T instead, Yaml.Mark at, String path, String message) {
         problems.add(new ConfigProblem(at, path, message));
         return instead;
-    }
-
-    private static String join(String path, String name) {
-        return path.isEmpty() ? name : path + "." + name;
     }
 }

@@ -1,5 +1,7 @@
 package io.murmur.config;
 
+import static io.murmur.config.text.YamlReader.childPath;
+
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -28,7 +30,7 @@ public record ConfigChange(Config config, List<String> taken, List<String> resta
         for (int i = 0; i < components.length; i++) {
             Object now = Records.get(components[i], running);
             Object next = Records.get(components[i], wanted);
-            String name = path.isEmpty() ? components[i].getName() : path + "." + components[i].getName();
+            String name = childPath(path, components[i].getName());
             values[i] = now;
             if (now instanceof Record section && !Scalars.known(components[i].getType())) {
                 values[i] = merge(section, (Record) next, name, taken, restart);

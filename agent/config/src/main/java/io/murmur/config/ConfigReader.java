@@ -1,5 +1,7 @@
 package io.murmur.config;
 
+import static io.murmur.config.text.YamlReader.childPath;
+
 import io.murmur.config.text.CallerLocale;
 import io.murmur.config.text.ClosestWord;
 import io.murmur.config.text.ConfigException;
@@ -8,6 +10,7 @@ import io.murmur.config.text.TextFile;
 import io.murmur.config.text.Yaml;
 import io.murmur.config.text.Yaml.Mark;
 import io.murmur.config.text.Yaml.Scalar;
+import io.murmur.config.text.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
@@ -81,7 +84,7 @@ public final class ConfigReader {
             String name, String document, Map<String, Setting> options, Map<String, String> environment)
             throws ConfigException {
         try {
-            return new ConfigReader(options, environment).bind(Yaml.read(name, document));
+            return new ConfigReader(options, environment).bind(new YamlReader(name).read(document));
         } catch (ConfigException e) {
             throw new ConfigException(LookalikeSpaces.explain(name, document, e.problems()));
         }
@@ -130,7 +133,7 @@ public final class ConfigReader {
     /** Collects the paths of all settings below a record. */
     static void paths(Record record, String path, List<String> into) {
         for (RecordComponent component : record.getClass().getRecordComponents()) {
-            String below = path.isEmpty() ? component.getName() : path + "." + component.getName();
+            String below = childPath(path, component.getName());
             if (Records.get(component, record) instanceof Record section && !Scalars.known(component.getType())) {
                 paths(section, below, into);
             } else {
@@ -145,7 +148,7 @@ public final class ConfigReader {
         String last = "";
         for (int i = 0; i < components.length; i++) {
             Object value = Records.get(components[i], record);
-            String below = path.isEmpty() ? components[i].getName() : path + "." + components[i].getName();
+            String below = childPath(path, components[i].getName());
             Setting said = said(below);
             if (value instanceof Record section && !Scalars.known(components[i].getType())) {
                 values[i] = override(section, below);

@@ -1,5 +1,7 @@
 package io.murmur.config;
 
+import static io.murmur.config.text.YamlReader.childPath;
+
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +35,7 @@ public final class ProtocolSettings {
         for (RecordComponent component : config.getClass().getRecordComponents()) {
             Object value = Records.get(component, config);
             Object usual = Records.get(component, standard);
-            String below = path.isEmpty() ? component.getName() : path + "." + component.getName();
+            String below = childPath(path, component.getName());
             if (value instanceof Record section && !Scalars.known(component.getType())) {
                 collect(section, (Record) usual, below, changed);
             } else if (!value.equals(usual)) {

@@ -77,7 +77,7 @@ final class Scalars {
             case "int" -> "a whole number";
             case "double" -> "a number";
             case "boolean" -> "true or false";
-            case "Span" -> "a duration such as 200ms, 5s or 1h";
+            case "ConfigDuration" -> "a duration such as 200ms, 5s or 1h";
             case "Size" -> "a size such as 1200B, 16KiB or 4MiB";
             case "HostPort" -> "host:port";
             case "Tags" -> "tags such as role=worker,rack=r7";

@@ -1,138 +1,137 @@
 package io.murmur.sim.scenario;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The keys of a scenario about what goes wrong. */
+/** The keys under {@code faults}, with one group for each kind of fault. */
 final class FaultKeys {
-    static final Key.Whole AT = new Key.Whole("at", "0", 0, Integer.MAX_VALUE, "before which round it happens");
-    static final Key.Whole FROM = new Key.Whole("from", "0", 0, Integer.MAX_VALUE, "the first round with it");
-    static final Key.Whole TO =
-            new Key.Whole("to", "`from` + 1", 0, ScenarioKeys.ROUNDS_MAX, "the first round without it");
+    private static final Key<Integer> AT = Key.integer("at", 0, "before which round it happens").alwaysWritten();
+    private static final Key<Integer> FROM = Key.integer("from", 0, "the first round with it").alwaysWritten();
+    private static final Key<Integer> TO = Key.dependent("to", "`from` + 1", 0, ScenarioKeys.ROUNDS_MAX, "the first round without it", fault -> to(fault, fault.get(FROM)));
+    private static final Key<Integer> EVERY = Key.integer("every", 0, 0, ScenarioKeys.ROUNDS_MAX, "it happens again, so many rounds after it began; 0 for never").notStored();
+    private static final Key<Integer> TIMES = Key.integer("times", 1, 1, 10_000, "how often it happens, with `every`").notStored();
 
-    static final Key.Whole EVERY = new Key.Whole(
-            "every", "0", 0, ScenarioKeys.ROUNDS_MAX, "it happens again, so many rounds after it began; 0 for never");
-    static final Key.Whole TIMES = new Key.Whole("times", "1", 1, 10_000, "how often it happens, with `every`");
-    /** The keys that say when something goes wrong. */
-    static final List<Key> WHEN = List.of(AT, FROM, TO, EVERY, TIMES);
+    /** The keys that schedule a fault. They are documented once for all kinds. */
+    static final List<Key<?>> TIMING = List.of(AT, FROM, TO, EVERY, TIMES);
 
-    static final Key.Decimal CRASHED = Key.Decimal.share("share", "of the running agents, if `count` is 0");
-    static final Key.Whole CRASHES =
-            new Key.Whole("count", "0", 0, Integer.MAX_VALUE, "how many crash, in all rounds together");
-    static final Key.Word VICTIMS = new Key.Word(
-            "of",
-            "agents",
-            List.of("agents", "leaders", "zone"),
-            "`agents`: any; `leaders` of groups; `zone`: one zone of a tree as a whole");
-    static final Key.Flag KEPT =
-            new Key.Flag("kept", false, "whether agents still hold what they held when they ended");
-    static final Key.Decimal LEAVING = Key.Decimal.share("share", "of the running agents, if `count` is 0");
-    static final Key.Whole LEAVERS = new Key.Whole("count", "0", 0, Integer.MAX_VALUE, "how many leave");
-    static final Key.Flag IN_TURN =
-            new Key.Flag("inTurn", false, "whether those leave that come next by their numbers, and not random ones");
-    static final Key.Whole JOINING =
-            new Key.Whole("perRound", "1", 0, Integer.MAX_VALUE, "how many join before a round");
-    static final Key.Decimal GROWTH = Key.Decimal.share("share", "of the running agents, if that is more");
-    static final Key.Flag FIRST =
-            new Key.Flag("first", false, "whether all join through the first agents, as if told the same seeds");
-    static final Key.Decimal SIDE = Key.Decimal.share("share", "of the agents that are on one side");
-    static final Key.Flag ONE_WAY =
-            new Key.Flag("oneWay", false, "whether that side is not heard, but hears the other one");
-    static final Key.Decimal LOST = Key.Decimal.share("share", "of all datagrams, in place of `network.loss`");
-    static final Key.Whole HOSTILE = new Key.Whole("perRound", "1", 0, Integer.MAX_VALUE, "datagrams a round");
-    static final Key.Decimal WRONG = Key.Decimal.share("share", "of the running agents");
-    static final Key.Whole SECONDS = new Key.Whole(
-            "seconds", "60", 0, Integer.MAX_VALUE, "how far a clock is set forward or back at most, in s");
+    static final Key<List<String>> REGION = Key.of(
+                    "region",
+                    KeyHelp.ofChoice("", "a name", "the region, or a list of them, if it strikes only there"),
+                    fault -> fault.some("region", fault.parent().get(NetworkKeys.KEY).regions().names()))
+            .storedIn("regions")
+            .encodedBy((_, names) -> names.size() == 1 ? names.getFirst() : names)
+            .omitting(List.of());
 
-    static final Key.Decimal HIT = Key.Decimal.share("share", "of the running agents, if `count` is 0");
-    static final Key.Whole HITS = new Key.Whole("count", "0", 0, Integer.MAX_VALUE, "how many agents");
-    static final Key.Whole PACE =
-            new Key.Whole("oneRoundIn", "3", 2, ScenarioKeys.ROUNDS_MAX, "slow agents work in one round of so many");
+    private static final Key<Integer> COUNT = Key.integer("count", 0, "how many agents");
+    private static final Key<Double> SHARE = Key.share("share", "of the running agents, if `count` is 0")
+            .readBy(fault -> fault.has("count") ? fault.share("share") : regionalShare(fault));
 
-    static final Key.Word REGION =
-            new Key.Word("region", "", List.of(), "the region, or a list of them, if it strikes only there");
-
-    /** The kinds of faults, each with its keys. */
-    static final List<KeyGroup> KINDS = List.of(
-            kind(
-                    "crash",
-                    "agents stop without a farewell",
-                    "at: 10, count: 5",
+    static final List<KeyGroup<?>> KINDS = List.of(
+            kind("crash", Fault.Crash.class, "agents stop without a farewell", "at: 10, count: 5",
+                    AT.notStored(),
+                    FROM.readBy(FaultKeys::crashFrom),
+                    TO.readBy(fault -> to(fault, crashFrom(fault))),
+                    SHARE,
+                    Key.integer("count", 0, "how many crash, in all rounds together"),
+                    Key.constant("of", Fault.Victims.AGENTS, "`agents`: any; `leaders` of groups; `zone`: one zone of a tree as a whole"),
+                    REGION),
+            kind("restart", Fault.Restart.class, "all agents that crashed or left start again", "at: 30, kept: true",
                     AT,
-                    FROM,
-                    TO,
-                    CRASHED,
-                    CRASHES,
-                    VICTIMS,
+                    Key.flag("kept", false, "whether agents still hold what they held when they ended")),
+            kind("partition", Fault.Partition.class, "the swarm is split in two", "from: 10, to: 60, share: 0.4",
+                    FROM, TO,
+                    share("of the agents that are on one side"),
+                    Key.flag("oneWay", false, "whether that side is not heard, but hears the other one"),
                     REGION),
-            kind("restart", "all agents that crashed or left start again", "at: 30, kept: true", AT, KEPT),
-            kind(
-                    "partition",
-                    "the swarm is split in two",
-                    "from: 10, to: 60, share: 0.4",
-                    FROM,
-                    TO,
-                    SIDE,
-                    ONE_WAY,
+            kind("cut", Fault.CutOff.class, "a zone of a tree is cut off", "from: 10, to: 60", FROM, TO),
+            kind("loss", Fault.Loss.class, "datagrams are lost", "from: 10, to: 60, share: 0.3",
+                    FROM, TO, share("of all datagrams, in place of `network.loss`"), REGION),
+            kind("join", Fault.Join.class, "new agents join", "from: 10, to: 15, perRound: 2",
+                    FROM, TO,
+                    Key.integer("perRound", 1, "how many join before a round"),
+                    Key.share("share", "of the running agents, if that is more"),
+                    Key.flag("first", false, "whether all join through the first agents, as if told the same seeds")),
+            kind("leave", Fault.Leave.class, "agents leave gracefully", "at: 10, share: 0.1",
+                    AT, SHARE,
+                    Key.integer("count", 0, "how many leave"),
+                    Key.flag("inTurn", false, "whether those leave that come next by their numbers, and not random ones"),
                     REGION),
-            kind("cut", "a zone of a tree is cut off", "from: 10, to: 60", FROM, TO),
-            kind("loss", "datagrams are lost", "from: 10, to: 60, share: 0.3", FROM, TO, LOST, REGION),
-            kind("join", "new agents join", "from: 10, to: 15, perRound: 2", FROM, TO, JOINING, GROWTH, FIRST),
-            kind("leave", "agents leave gracefully", "at: 10, share: 0.1", AT, LEAVING, LEAVERS, IN_TURN, REGION),
-            kind(
-                    "hostile",
-                    "a stranger sends random and mutated datagrams",
-                    "from: 10, to: 60, perRound: 5",
-                    FROM,
-                    TO,
-                    HOSTILE),
-            kind(
-                    "clock",
-                    "clocks are set to wrong times",
-                    "from: 10, to: 60, share: 0.3, seconds: 3600",
-                    FROM,
-                    TO,
-                    WRONG,
-                    SECONDS,
+            kind("hostile", Fault.Hostile.class, "a stranger sends random and mutated datagrams", "from: 10, to: 60, perRound: 5",
+                    FROM, TO, Key.integer("perRound", 1, "datagrams a round")),
+            kind("clock", Fault.Clock.class, "clocks are set to wrong times", "from: 10, to: 60, share: 0.3, seconds: 3600",
+                    FROM, TO,
+                    share("of the running agents"),
+                    Key.integer("seconds", 60, "how far a clock is set forward or back at most, in s"),
                     REGION),
-            kind("sleep", "machines sleep, and wake", "from: 10, to: 60, count: 3", FROM, TO, HIT, HITS, REGION),
-            kind(
-                    "slow",
-                    "agents are slow, as on a busy machine",
-                    "from: 10, to: 60, share: 0.2",
-                    FROM,
-                    TO,
-                    HIT,
-                    HITS,
-                    PACE,
+            kind("sleep", Fault.Sleep.class, "machines sleep, and wake", "from: 10, to: 60, count: 3", FROM, TO, SHARE, COUNT, REGION),
+            kind("slow", Fault.Slow.class, "agents are slow, as on a busy machine", "from: 10, to: 60, share: 0.2",
+                    FROM, TO, SHARE, COUNT,
+                    Key.integer("oneRoundIn", 3, 2, ScenarioKeys.ROUNDS_MAX, "slow agents work in one round of so many"),
                     REGION),
-            kind(
-                    "disk",
-                    "disks are full, so that agents keep nothing new for a restart",
-                    "from: 10, to: 60, count: 3",
-                    FROM,
-                    TO,
-                    HIT,
-                    HITS,
-                    REGION),
-            kind(
-                    "lie",
-                    "members lie: who is alive, what they hold, what others wrote, who leads",
-                    "from: 10, to: 60, share: 0.1",
-                    FROM,
-                    TO,
-                    HIT,
-                    HITS,
-                    REGION));
+            kind("disk", Fault.FullDisk.class, "disks are full, so that agents keep nothing new for a restart", "from: 10, to: 60, count: 3",
+                    FROM, TO, SHARE, COUNT, REGION),
+            kind("lie", Fault.Lie.class, "members lie: who is alive, what they hold, what others wrote, who leads", "from: 10, to: 60, share: 0.1",
+                    FROM, TO, SHARE, COUNT, REGION));
 
-    static final Key.Word KIND = new Key.Word(
-            "kind", "", KINDS.stream().map(KeyGroup::name).toList(), "what goes wrong; each kind has keys of its own");
+    /** The key {@code faults} itself. Its value has one fault for each repetition. */
+    static final Key<List<Fault>> KEY = Key.of(
+                    "faults",
+                    KeyHelp.ofNested("", "What goes wrong: a list of faults. Each has a time and a kind.", "", TIMING, KINDS),
+                    root -> byListItem(root).stream().flatMap(List::stream).toList())
+            .encodedBy((_, faults) -> faults.stream().map(fault -> KeyGroup.writeVariant(KINDS, fault)).toList())
+            .omitting(List.of());
 
     private FaultKeys() {}
 
-    private static KeyGroup kind(String name, String meaning, String example, Key... keys) {
-        List<Key> all = new ArrayList<>(List.of(keys));
-        all.addAll(List.of(EVERY, TIMES));
-        return new KeyGroup(name, meaning, "{kind: " + name + ", " + example + "}", all);
+    static boolean isTiming(Key<?> key) {
+        return TIMING.stream().anyMatch(timing -> timing.name().equals(key.name()));
+    }
+
+    /** Reads each item under {@code faults} as the list of its repetitions. */
+    static List<List<Fault>> byListItem(Section root) {
+        return root.sections("faults").stream().map(FaultKeys::repetitions).toList();
+    }
+
+    private static List<Fault> repetitions(Section fault) {
+        List<String> kinds = KeyGroup.names(KINDS);
+        if (!fault.has(KeyGroup.KIND)) {
+            throw fault.place().expected("a kind: one of " + String.join(", ", kinds));
+        }
+        Fault first = (Fault) KeyGroup.readVariant(KINDS, fault.word(KeyGroup.KIND, "", kinds), fault);
+        int every = fault.get(EVERY);
+        int times = fault.get(TIMES);
+        if (every > 0 != times > 1) {
+            throw fault.place().expected("every and times together, such as {every: 20, times: 5}");
+        }
+        return IntStream.range(0, times).mapToObj(time -> first.later(time * every)).toList();
+    }
+
+    private static <R> KeyGroup<R> kind(String name, Class<R> type, String meaning, String example, Key<?>... keys) {
+        List<Key<?>> all = Stream.concat(Stream.of(keys), Stream.<Key<?>>of(EVERY, TIMES)).toList();
+        return new KeyGroup<>(name, type, meaning, "{kind: " + name + ", " + example + "}", all);
+    }
+
+    /** Creates the {@code share} key of a fault that has no {@code count}. */
+    private static Key<Double> share(String meaning) {
+        return Key.share("share", meaning).readBy(FaultKeys::regionalShare);
+    }
+
+    /** Reads {@code share}, which defaults to 1 if the fault is limited to a region. */
+    private static double regionalShare(Section fault) {
+        return fault.has("region") && !fault.has("share") ? 1 : fault.share("share");
+    }
+
+    /** Reads the first round of a crash, which has either {@code at}, or {@code from} and {@code to}. */
+    private static int crashFrom(Section fault) {
+        boolean gradual = fault.has("from") || fault.has("to");
+        if (gradual && fault.has("at")) {
+            throw fault.place().expected("either at, or from and to");
+        }
+        return fault.get(gradual ? FROM : AT);
+    }
+
+    private static int to(Section fault, int from) {
+        return (int) fault.whole("to", from + 1L, from, ScenarioKeys.ROUNDS_MAX);
     }
 }

@@ -10,9 +10,6 @@ import java.util.List;
  */
 public final class PrintedScenario {
     private static final int WIDTH = 110;
-    /** Stands in examples of whole numbers whose default depends on other keys. */
-    private static final int EXAMPLE = 200;
-
     private static final String INDENT = "  ";
 
     private final StringBuilder text = new StringBuilder();
@@ -22,11 +19,11 @@ public final class PrintedScenario {
     /** Returns the text of the file. */
     public static String text() {
         PrintedScenario printed = new PrintedScenario();
-        printed.words(
+        printed.comment(
                 "# ",
                 "Every key of a scenario for `murmur sim --scenario FILE`, with its default. Leave out what you do not"
                         + " need. To use a line like #this, take the # away. Rounds last 200 ms and count from 0.");
-        printed.settings("", ScenarioKeys.SWARM.keys());
+        printed.keys("", ScenarioKeys.SWARM);
         printed.group(ScenarioKeys.SETTINGS);
         printed.group(ScenarioKeys.WORKLOAD);
         printed.group(NetworkKeys.NETWORK);
@@ -35,82 +32,73 @@ public final class PrintedScenario {
         return printed.text.toString();
     }
 
-    private void group(KeyGroup group) {
+    private void group(KeyGroup<?> group) {
         text.append('\n');
-        words("# ", group.meaning());
+        comment("# ", group.meaning());
         text.append(group.name()).append(":\n");
-        settings(INDENT, group.keys());
+        keys(INDENT, group.keys());
     }
 
     private void faults() {
         text.append('\n');
-        words("# ", "What goes wrong: a list of faults. Each has a time and a kind.");
-        FaultKeys.WHEN.forEach(key -> words("#   ", key.name() + ": " + describe(key, false)));
-        text.append(ScenarioReader.FAULTS).append(":\n");
-        for (KeyGroup kind : FaultKeys.KINDS) {
+        comment("# ", FaultKeys.KEY.help().meaning());
+        FaultKeys.TIMING.forEach(key -> commentOn("#   ", key));
+        text.append(FaultKeys.KEY.name()).append(":\n");
+        for (KeyGroup<?> kind : FaultKeys.KINDS) {
             variant(INDENT, kind);
             text.append(INDENT).append("#- ").append(kind.example()).append('\n');
         }
     }
 
-    private void settings(String indent, List<Key> keys) {
-        for (Key key : keys) {
+    private void keys(String indent, List<Key<?>> keys) {
+        for (Key<?> key : keys) {
+            KeyHelp help = key.help();
+            boolean literal = help.hasLiteralDefault();
             text.append(indent.isEmpty() ? "\n" : "");
-            words(indent + "# ", describe(key, key.isPlain()));
-            if (key instanceof Key.Part part) {
-                parts(indent + "#", part);
-                text.append(indent).append("#%s: %s%n".formatted(part.name(), part.example()));
-            } else if (key.isPlain()) {
-                text.append(indent).append("%s: %s%n".formatted(key.name(), key.usual()));
-            } else if (key instanceof Key.Text words) {
-                text.append(indent).append("#%s: %s%n".formatted(words.name(), words.example()));
-            } else {
-                text.append(indent).append("#%s: %d%n".formatted(key.name(), EXAMPLE));
-            }
+            comment(indent + "# ", describe(help, !literal));
+            nested(indent + "#", help);
+            text.append(indent + (literal ? "" : "#") + key.name() + ": ")
+                    .append(literal ? help.defaultValue() : help.example())
+                    .append('\n');
         }
     }
 
-    /** Lists what a value consists of, in comments. */
-    private void parts(String begin, Key.Part part) {
-        for (Key key : part.keys()) {
-            words(begin + INDENT + " ", key.name() + ": " + describe(key, false));
-            if (key instanceof Key.Part inner) {
-                parts(begin + INDENT, inner);
-            }
+    /** Lists the nested keys and the variants of a value, as comments. */
+    private void nested(String prefix, KeyHelp help) {
+        for (Key<?> key : help.keys()) {
+            commentOn(prefix + INDENT + " ", key);
+            nested(prefix + INDENT, key.help());
         }
-        part.kinds().forEach(kind -> variant(begin.substring(0, begin.length() - 1), kind));
+        help.kinds().forEach(kind -> variant(prefix.substring(0, prefix.length() - 1), kind));
     }
 
-    private void variant(String indent, KeyGroup kind) {
-        words(indent + "# ", kind.name() + ": " + kind.meaning());
-        kind.keys().stream()
-                .filter(key -> !FaultKeys.WHEN.contains(key))
-                .forEach(key -> words(indent + "#   ", key.name() + ": " + describe(key, false)));
+    private void variant(String indent, KeyGroup<?> kind) {
+        comment(indent + "# ", kind.name() + ": " + kind.meaning());
+        kind.keys().stream().filter(key -> !FaultKeys.isTiming(key)).forEach(key -> commentOn(indent + "#   ", key));
     }
 
-    /**
-     * Says what a key means and may be.
-     *
-     * @param shown whether its default stands behind it anyway
-     */
-    private static String describe(Key key, boolean shown) {
-        List<String> more = new ArrayList<>();
-        if (!(key instanceof Key.Word || key instanceof Key.Part || key instanceof Key.Flag)) {
-            more.add(key.range());
-        }
-        if (!shown && !key.usual().isEmpty()) {
-            more.add("default " + key.usual());
-        }
-        return key.meaning() + (more.isEmpty() ? "" : " (" + String.join("; ", more) + ")");
+    private void commentOn(String prefix, Key<?> key) {
+        comment(prefix, key.name() + ": " + describe(key.help(), true));
     }
 
-    /** Appends a comment, with as many lines as it needs. */
-    private void words(String begin, String comment) {
-        StringBuilder line = new StringBuilder(begin);
+    private static String describe(KeyHelp help, boolean withDefault) {
+        List<String> details = new ArrayList<>();
+        if (help.printsRange()) {
+            details.add(help.range());
+        }
+        if (withDefault && !help.defaultValue().isEmpty()) {
+            details.add("default " + help.defaultValue());
+        }
+        return help.meaning() + (details.isEmpty() ? "" : " (" + String.join("; ", details) + ")");
+    }
+
+    /** Appends a comment, wrapped at {@link #WIDTH} columns. */
+    private void comment(String prefix, String comment) {
+        StringBuilder line = new StringBuilder(prefix);
         for (String word : comment.split(" ", -1)) {
             if (line.length() + word.length() > WIDTH) {
                 text.append(line.toString().stripTrailing()).append('\n');
-                line = new StringBuilder(begin);
+                line = new StringBuilder(prefix);
             }
             line.append(word).append(' ');
         }

@@ -1,5 +1,7 @@
 package io.murmur.sim.scenario;
 
+import static io.murmur.sim.scenario.ScenarioKeys.AGENTS_MAX;
+
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
@@ -49,7 +51,6 @@ public record Scenario(
     /** The time between two comparisons of states, if updates spread along a tree. */
     private static final long QUIET_NANOS = 8_000_000_000L;
 
-    private static final int AGENTS_MAX = 1 << 24;
 
     public Scenario {
         if (agents < 1 || agents > AGENTS_MAX || places < agents || places > AGENTS_MAX) {
@@ -137,23 +138,11 @@ public record Scenario(
         if (faults.stream().anyMatch(fault -> fault instanceof Fault.Join join && join.share() > 0)) {
             return grownTo(number);
         }
-        int rounds = Math.max(roundsMax, roundsMax(number, fanout, network.loss()));
-        return new Scenario(
-                name,
-                number,
-                number + places - agents,
-                bootstrap,
-                topology,
-                fanout,
-                timing,
-                seed,
-                rounds,
-                tuning,
-                network,
-                workload,
-                faults,
-                expectations,
-                summary);
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.agents = number;
+        copy.places = number + places - agents;
+        copy.roundsMax = Math.max(roundsMax, roundsMax(number, fanout, network.loss()));
+        return copy.build();
     }
 
     private Scenario grownTo(int number) {
@@ -161,42 +150,19 @@ public record Scenario(
                 .map(fault -> fault instanceof Fault.Join join ? join.until(agents, number) : fault)
                 .toList();
         int end = longer.stream().mapToInt(Fault::to).max().orElse(0);
-        return new Scenario(
-                name,
-                agents,
-                number,
-                bootstrap,
-                topology,
-                fanout,
-                timing,
-                seed,
-                roundsMax + Math.max(0, end - calmFrom()),
-                tuning,
-                network,
-                workload,
-                longer,
-                expectations,
-                summary);
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.places = number;
+        copy.roundsMax = roundsMax + Math.max(0, end - calmFrom());
+        copy.faults = longer;
+        return copy.build();
     }
 
     /** Returns the scenario with these faults only, and with another end. */
     public Scenario withFaults(List<Fault> others, int end) {
-        return new Scenario(
-                name,
-                agents,
-                places,
-                bootstrap,
-                topology,
-                fanout,
-                timing,
-                seed,
-                end,
-                tuning,
-                network,
-                workload,
-                others,
-                expectations,
-                summary);
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.faults = others;
+        copy.roundsMax = end;
+        return copy.build();
     }
 
     /** Returns what happens in this scenario among the agents of another one, which have run for a while. */
@@ -222,100 +188,38 @@ public record Scenario(
     }
 
     public Scenario withSeed(long another) {
-        return new Scenario(
-                name,
-                agents,
-                places,
-                bootstrap,
-                topology,
-                fanout,
-                timing,
-                another,
-                roundsMax,
-                tuning,
-                network,
-                workload,
-                faults,
-                expectations,
-                summary);
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.seed = another;
+        return copy.build();
     }
 
     public Scenario withFanout(int contacts) {
-        return new Scenario(
-                name,
-                agents,
-                places,
-                bootstrap,
-                topology,
-                contacts,
-                timing,
-                seed,
-                roundsMax,
-                tuning,
-                network,
-                workload,
-                faults,
-                expectations,
-                summary);
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.fanout = contacts;
+        return copy.build();
     }
 
     /** Returns the scenario in another topology. In a tree, writes begin when the leaders are elected. */
     public Scenario withTopology(Topology kind) {
         int settle = kind == Topology.HIERARCHICAL && topology == Topology.FLAT ? SETTLE_ROUNDS : 0;
-        return new Scenario(
-                name,
-                agents,
-                places,
-                bootstrap,
-                kind,
-                fanout,
-                timing,
-                seed,
-                roundsMax + settle,
-                tuning,
-                network,
-                workload.later(settle),
-                faults,
-                expectations,
-                summary);
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.topology = kind;
+        copy.roundsMax = roundsMax + settle;
+        copy.workload = workload.later(settle);
+        return copy.build();
     }
 
     public Scenario withTiming(TimingKind kind) {
-        return new Scenario(
-                name,
-                agents,
-                places,
-                bootstrap,
-                topology,
-                fanout,
-                kind,
-                seed,
-                roundsMax,
-                tuning,
-                network,
-                workload,
-                faults,
-                expectations,
-                summary);
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.timing = kind;
+        return copy.build();
     }
 
     public Scenario withLoss(double share) {
-        return new Scenario(
-                name,
-                agents,
-                places,
-                bootstrap,
-                topology,
-                fanout,
-                timing,
-                seed,
-                Math.max(roundsMax, roundsMax(agents, fanout, share)),
-                tuning,
-                network.withLoss(share),
-                workload,
-                faults,
-                expectations,
-                summary);
+        ScenarioBuilder copy = new ScenarioBuilder(this);
+        copy.roundsMax = Math.max(roundsMax, roundsMax(agents, fanout, share));
+        copy.network = network.withLoss(share);
+        return copy.build();
     }
 
     /** Returns the settings of all agents. In a tree, the tree's settings limit what each of them may send. */

@@ -21,12 +21,12 @@ public final class Shrinker {
             ScenarioKeys.AGENTS.name(),
             ScenarioKeys.PLACES.name(),
             ScenarioKeys.ROUNDS.name(),
-            ScenarioKeys.BOOTSTRAP.name(),
-            ScenarioKeys.TOPOLOGY.name(),
-            ScenarioKeys.TIMING.name(),
-            ScenarioKeys.FANOUT.name(),
-            ScenarioKeys.SEED.name(),
-            FaultKeys.KIND.name(),
+            "bootstrap",
+            "topology",
+            "timing",
+            "fanout",
+            "seed",
+            KeyGroup.KIND,
             FaultKeys.REGION.name()); // without it, the fault is everywhere
 
     private static final int AGENTS_MIN = 2;
@@ -41,7 +41,7 @@ public final class Shrinker {
         this.fails = fails;
         this.late = late;
         this.calm = failing.roundsMax() - failing.calmFrom();
-        this.tree = ScenarioWriter.tree(failing);
+        this.tree = ScenarioKeys.ROOT.write(failing);
         tree.remove(ScenarioKeys.SUMMARY.name()); // it would speak of faults that are gone
         this.smallest = failing;
     }
@@ -141,7 +141,7 @@ public final class Shrinker {
     }
 
     private static ArrayNode faults(ObjectNode scenario) {
-        return scenario.withArray(ScenarioReader.FAULTS);
+        return scenario.withArray(FaultKeys.KEY.name());
     }
 
     /** Leaves out single keys, those of inner values after the values themselves. */

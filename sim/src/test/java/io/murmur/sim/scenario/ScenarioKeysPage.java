@@ -12,15 +12,15 @@ final class ScenarioKeysPage {
 
     static String text() {
         ScenarioKeysPage page = new ScenarioKeysPage();
-        page.table("", "", ScenarioKeys.SWARM.keys());
-        for (KeyGroup group : List.of(ScenarioKeys.SETTINGS, ScenarioKeys.WORKLOAD, NetworkKeys.NETWORK)) {
+        page.table("", "", ScenarioKeys.SWARM);
+        for (KeyGroup<?> group : List.of(ScenarioKeys.SETTINGS, ScenarioKeys.WORKLOAD, NetworkKeys.NETWORK)) {
             page.table("`" + group.name() + "`: " + lower(group.meaning()), "", group.keys());
         }
         page.part(NetworkKeys.LATENCY);
         page.part(NetworkKeys.REGIONS);
         page.part(NetworkKeys.WAYS);
         page.faults();
-        KeyGroup expected = ExpectationKeys.EXPECTATIONS;
+        KeyGroup<?> expected = ExpectationKeys.EXPECTATIONS;
         page.table("`" + expected.name() + "`: " + lower(expected.meaning()), "", expected.keys());
         return page.page.toString();
     }
@@ -29,32 +29,32 @@ final class ScenarioKeysPage {
         return sentence.substring(0, 1).toLowerCase(Locale.ROOT) + sentence.substring(1);
     }
 
-    private void part(Key.Part part) {
-        if (!part.kinds().isEmpty()) {
+    private void part(Key<?> part) {
+        if (!part.help().kinds().isEmpty()) {
             heading(
                     "A `" + part.name() + "` has a `kind` and its keys.",
                     "| kind | key | default | range | what it is |");
-            part.kinds().forEach(this::kind);
+            part.help().kinds().forEach(this::kind);
         } else {
-            table("`" + part.name() + "`: " + part.meaning() + ".", "", part.keys());
+            table("`" + part.name() + "`: " + part.help().meaning() + ".", "", part.help().keys());
         }
     }
 
     private void faults() {
-        table("`faults`: what goes wrong. It is a list, and each fault has a time and a `kind`.", "", FaultKeys.WHEN);
+        table("`faults`: what goes wrong. It is a list, and each fault has a time and a `kind`.", "", FaultKeys.TIMING);
         page.append('\n');
         heading("", "| kind | key | default | range | what it is |");
         FaultKeys.KINDS.forEach(this::kind);
     }
 
-    private void kind(KeyGroup kind) {
-        List<Key> times = kind.keys().stream().filter(FaultKeys.WHEN::contains).toList();
+    private void kind(KeyGroup<?> kind) {
+        List<Key<?>> times = kind.keys().stream().filter(FaultKeys::isTiming).toList();
         String when = times.stream().map(key -> "`" + key.name() + "`").collect(Collectors.joining(", "));
         page.append("| `%s` | %s | | | %s |%n".formatted(kind.name(), when, kind.meaning()));
         kind.keys().stream().filter(key -> !times.contains(key)).forEach(key -> row("| ", key));
     }
 
-    private void table(String words, String begin, List<Key> keys) {
+    private void table(String words, String begin, List<Key<?>> keys) {
         heading(words, "| key | default | range | what it is |");
         keys.forEach(key -> row(begin, key));
     }
@@ -67,8 +67,9 @@ final class ScenarioKeysPage {
                 .append('\n');
     }
 
-    private void row(String begin, Key key) {
-        String usual = key.isPlain() ? "`" + key.usual() + "`" : key.usual();
-        page.append("%s| `%s` | %s | %s | %s |%n".formatted(begin, key.name(), usual, key.range(), key.meaning()));
+    private void row(String begin, Key<?> key) {
+        KeyHelp help = key.help();
+        String fallback = help.hasLiteralDefault() ? "`" + help.defaultValue() + "`" : help.defaultValue();
+        page.append("%s| `%s` | %s | %s | %s |%n".formatted(begin, key.name(), fallback, help.range(), help.meaning()));
     }
 }

@@ -23,7 +23,7 @@ class ScenarioKeysPageTest {
      * @param text leads to it, and has a key there that nobody knows
      * @param known what is said to stand there
      */
-    record Spot(String text, List<Key> known) {}
+    record Spot(String text, List<Key<?>> known) {}
 
     @Test
     void theManualHasEveryKey() throws IOException {
@@ -32,20 +32,20 @@ class ScenarioKeysPageTest {
 
     static List<Spot> spots() {
         List<Spot> spots = new ArrayList<>();
-        List<Key> root = new ArrayList<>(ScenarioKeys.SWARM.keys());
+        List<Key<?>> root = new ArrayList<>(ScenarioKeys.SWARM);
         spots.add(new Spot("zzz: 1", root));
-        for (KeyGroup group : List.of(
+        for (KeyGroup<?> group : List.of(
                 ScenarioKeys.SETTINGS, ScenarioKeys.WORKLOAD, NetworkKeys.NETWORK, ExpectationKeys.EXPECTATIONS)) {
             spots.add(new Spot(group.name() + ": {zzz: 1}", group.keys()));
         }
-        for (KeyGroup kind : FaultKeys.KINDS) {
+        for (KeyGroup<?> kind : FaultKeys.KINDS) {
             spots.add(new Spot(TREE + "faults: [{kind: " + kind.name() + ", zzz: 1}]", kind.keys()));
         }
-        spots.add(new Spot("network: {regions: {zzz: 1}}", NetworkKeys.REGIONS.keys()));
+        spots.add(new Spot("network: {regions: {zzz: 1}}", NetworkKeys.REGIONS.help().keys()));
         spots.add(new Spot(
                 "network: {regions: {count: 2, ways: [{from: region-0, to: region-1, zzz: 1}]}}",
-                NetworkKeys.WAYS.keys()));
-        for (KeyGroup kind : NetworkKeys.LATENCIES) {
+                NetworkKeys.WAYS.help().keys()));
+        for (KeyGroup<?> kind : NetworkKeys.LATENCY_KINDS) {
             spots.add(new Spot("network: {latency: {kind: " + kind.name() + ", zzz: 1}}", kind.keys()));
         }
         return spots;
@@ -64,7 +64,7 @@ class ScenarioKeysPageTest {
                 .sorted()
                 .toList();
         assertEquals(spot.known.stream().map(Key::name).sorted().toList(), known, message);
-        spot.known.forEach(key -> assertFalse(key.meaning().isBlank(), key.name()));
+        spot.known.forEach(key -> assertFalse(key.help().meaning().isBlank(), key.name()));
     }
 
     @Test

@@ -107,11 +107,11 @@ class ScenarioReaderTest {
                 "faults: [{kind: crash, of: zone, share: 1}] | expected something possible | a zone crashes as a whole",
                 "faults: [{kind: cut, share: 1}] | faults[0].share: expected one of kind | from, to",
                 "faults: 3 | test.yaml:1:9: faults: expected a list | list",
-                "agents: [ | test.yaml: | expected YAML",
+                "agents: [ | test.yaml: | not YAML",
                 "'' | test.yaml:1:1: the scenario: expected at least one key | the file is empty",
                 "{faults: [{kind: crash, at: 100, count: 1}]} | faults[0] begins at round 100 | ends at round 100",
                 "{agents: 9, places: 9, faults: [{kind: join, from: 1, to: 2}]} | faults[0] has agents join | no room for any",
-                "{agents: 9, faults: [{kind: join, from: 1, to: 2, share: 1}]} | expected places | since a share of them joins",
+                "{agents: 9, faults: [{kind: join, from: 1, to: 2, share: 1}]} | expected places | a join fault has a share",
                 "expectations: {deadKnownWithinRounds: 5} | deadKnownWithinRounds has nothing to check | no fault crashes",
                 "expectations: {keysGoneWithinRounds: 5} | keysGoneWithinRounds has nothing to check | deletes nothing",
                 "expectations: {nearbyMates: 1} | nearbyMates has nothing to check | the swarm is flat",
@@ -123,7 +123,7 @@ class ScenarioReaderTest {
                 "{faults: [{kind: sleep, region: [ab, ce]}], network: {regions: {names: [ab, cd]}}} | faults[0].region[1]: expected one of ab, cd | did you mean cd?",
                 "{faults: [{kind: loss, region: b}], agents: 5, network: {regions: {names: [a, b], block: 5}}} | faults[0] strikes b | where no agent is",
                 "faults: [{kind: hostile, region: region-0}] | faults[0].region: expected one of kind | perRound",
-                "network: {regions: {names: [a, a]}} | network.regions.names[1]: expected another name than a | already",
+                "network: {regions: {names: [a, a]}} | network.regions.names[1]: expected a name other than a | already",
                 "network: {regions: {names: [a, b], ways: [{between: [a]}]}} | regions.ways[0]: expected either between | one each",
                 "network: {regions: {names: [a, b], ways: [{from: a, to: a}]}} | ways[0]: expected two different regions | regions",
                 "network: {regions: {names: [ab, cd], ways: [{from: ab, to: ce}]}} | ways[0].to: expected one of ab, cd | did you mean cd?",
@@ -136,10 +136,19 @@ class ScenarioReaderTest {
     }
 
     @Test
+    void namesANoBreakSpaceThatBreaksTheFile() {
+        for (String text : List.of("agents:\u00A05\n", "seed: 1\nagents:\u00A05\nfanout: 2\n", "agents: \u00A05\n")) {
+            String message = String.valueOf(assertThrows(ScenarioException.class, () -> parse(text)));
+            assertTrue(message.contains("U+00A0 NO-BREAK SPACE is not a space in YAML"), message);
+        }
+        assertEquals("Main\u00A0Office", parse("summary: Main\u00A0Office").summary());
+    }
+
+    @Test
     void aSecondDocumentIsNotIgnored() {
         String text = "agents: 5\n---\nagents: 6\n";
         String message = String.valueOf(assertThrows(ScenarioException.class, () -> parse(text)));
-        assertTrue(message.contains("test.yaml:3:1") && message.contains("not a second one"), message);
+        assertTrue(message.contains("test.yaml:3:1") && message.contains("a second document"), message);
     }
 
     @Test
@@ -192,7 +201,7 @@ class ScenarioReaderTest {
         Files.writeString(file, "agents: 7 # caf\u00E9", StandardCharsets.ISO_8859_1);
         String message =
                 String.valueOf(assertThrows(ScenarioException.class, () -> ScenarioReader.read(file.toString())));
-        assertTrue(message.contains("saved.yaml: expected UTF-8"), message);
+        assertTrue(message.contains("saved.yaml, line 1, is not UTF-8"), message);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.murmur.config.text;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Suggests a known word for a misspelt one: the one at the least edit distance (Levenshtein 1966). */
 public final class ClosestWord {
@@ -14,14 +15,20 @@ public final class ClosestWord {
 
     /** Suggests the closest known word, or returns {@code otherwise} if none is close. */
     public static String unknown(String word, List<String> known, String otherwise) {
-        String nearest = known.stream()
-                .min(Comparator.comparingInt(other -> distance(word, other)))
-                .orElse("");
-        boolean near = distance(word, nearest) <= Math.max(2, word.length() / 3);
-        return "unknown, " + (near ? "did you mean \"" + nearest + "\"?" : otherwise);
+        return "unknown, "
+                + find(word, known, Math.max(2, word.length() / 3))
+                        .map(closest -> "did you mean \"" + closest + "\"?")
+                        .orElse(otherwise);
     }
 
-    static int distance(String a, String b) {
+    /** Returns the closest known word, ignoring case, if it is at most {@code distanceMax} edits away. */
+    public static Optional<String> find(String word, List<String> known, int distanceMax) {
+        return known.stream()
+                .min(Comparator.comparingInt(other -> distance(word, other)))
+                .filter(closest -> distance(word, closest) <= distanceMax);
+    }
+
+    private static int distance(String a, String b) {
         String left = a.toLowerCase(Locale.ROOT);
         String right = b.toLowerCase(Locale.ROOT);
         int[] row = new int[right.length() + 1];

@@ -2,13 +2,12 @@ package io.murmur.config.text;
 
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** A YAML document that knows the line of each part. */
+/** A node of a YAML document, with its position in the file. */
 public sealed interface Yaml {
     Mark at();
 
-    /** A position in a file. Lines and columns count from 1. */
+    /** A position in a file. Lines and columns count from 1; line 0 refers to the entire file. */
     record Mark(String file, int line, int column) {
         @Override
         public String toString() {
@@ -16,22 +15,18 @@ public sealed interface Yaml {
         }
     }
 
-    /** Keys with their values, in order. */
+    /** Keys and their values, in document order. */
     record Mapping(Map<String, Field> fields, Mark at) implements Yaml {}
 
-    /** The position of a key, and its value. Null if the key has none. */
-    record Field(Mark at, @Nullable Yaml value) {}
+    /** The position of a key, and its value. */
+    record Field(Mark at, Yaml value) {}
 
+    /** A list. A null item is read as an empty scalar. */
     record Sequence(List<Yaml> items, Mark at) implements Yaml {}
 
-    /** A plain value, as it was written. */
+    /** A scalar, as written. */
     record Scalar(String text, Mark at) implements Yaml {}
 
-    /** The deepest nesting that is read. No setting is nested deeper. */
-    int DEPTH_MAX = 8;
-
-    /** Reads a document. An empty one is an empty mapping. */
-    static Yaml read(String file, String text) throws ConfigException {
-        return text.isBlank() ? new Mapping(Map.of(), new Mark(file, 1, 1)) : new YamlReader(file).read(text);
-    }
+    /** The value of a key that has none. */
+    record Null(Mark at) implements Yaml {}
 }

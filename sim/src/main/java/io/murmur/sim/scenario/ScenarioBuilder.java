@@ -1,0 +1,38 @@
+package io.murmur.sim.scenario;
+
+import io.murmur.sim.engine.TimingKind;
+import java.util.List;
+
+/** A mutable copy of a {@link Scenario}, for changing some of its components. */
+final class ScenarioBuilder {
+    private final Scenario base;
+
+    int agents;
+    int places;
+    Topology topology;
+    int fanout;
+    TimingKind timing;
+    long seed;
+    int roundsMax;
+    Network network;
+    Workload workload;
+    List<Fault> faults;
+
+    ScenarioBuilder(Scenario base) {
+        this.base = base;
+        agents = base.agents();
+        places = base.places();
+        topology = base.topology();
+        fanout = base.fanout();
+        timing = base.timing();
+        seed = base.seed();
+        roundsMax = base.roundsMax();
+        network = base.network();
+        workload = base.workload();
+        faults = base.faults();
+    }
+
+    Scenario build() {
+        return new Scenario(base.name(), agents, places, base.bootstrap(), topology, fanout, timing, seed, roundsMax, base.tuning(), network, workload, faults, base.expectations(), base.summary());
+    }
+}
