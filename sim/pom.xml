@@ -13,7 +13,7 @@
 
   <artifactId>murmur-sim</artifactId>
   <name>Murmur :: sim</name>
-  <description>Host 2: virtual network and clock, faults, checkers, reports; up to a million agents.</description>
+  <description>The simulator: runs up to a million agents on a virtual network, with faults, checks and reports.</description>
 
   <dependencies>
     <dependency>

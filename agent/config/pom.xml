@@ -13,7 +13,7 @@
 
   <artifactId>murmur-config</artifactId>
   <name>Murmur :: config</name>
-  <description>An agent's configuration, read in the same way by both hosts.</description>
+  <description>An agent's configuration, shared by the sidecar and the simulator.</description>
 
   <dependencies>
     <dependency>
@@ -77,7 +77,7 @@
           <artifactId>murmur-protocol</artifactId>
           <type>test-jar</type>
         </dependency>
-        <!-- Knows which metrics are basic, for the page of all settings. -->
+        <!-- Lists the basic metrics for the configuration reference. -->
         <dependency>
           <groupId>io.murmur</groupId>
           <artifactId>murmur-schema-check</artifactId>

@@ -1,4 +1,4 @@
-summary: each agent changes its mind at random, and nobody sees a pattern in it
+summary: each agent changes its opinion at random, and no pattern is detected
 agents: 40
 roundsMax: 600
 workload: {to: 500, perRound: 0, opinions: calm}

@@ -1,4 +1,4 @@
-summary: half of the agents write at the same moments, and the others see it
+summary: half of the agents write at the same instants, and the others detect it
 agents: 40
 roundsMax: 600
 workload: {to: 500, perRound: 0, opinions: lockstep}

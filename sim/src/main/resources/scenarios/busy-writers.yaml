@@ -1,5 +1,5 @@
-# Twenty agents take no write while forty entries wait to be passed on, and applications have sixty a round: whoever is
-# refused hears it, tries again, and in the end everything is written and everywhere.
+# Twenty agents reject writes while 40 are unsent, and applications write 60 per round. Each rejected writer is notified
+# and retries, and in the end every write is on all agents.
 agents: 20
 timing: lockstep
 roundsMax: 26

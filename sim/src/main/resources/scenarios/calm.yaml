@@ -1,4 +1,5 @@
-# Nothing goes wrong: one update reaches 1,000 agents in the rounds that theory says, and nobody is suspected.
+# No faults. One update reaches 1,000 agents in the number of rounds that theory predicts, and no agent is declared
+# dead.
 agents: 1000
 timing: lockstep
 roundsMax: 12

@@ -1,6 +1,6 @@
 summary: >
-  Some agents are overloaded, and six crash. That repeats until thirty are gone. The rest holds
-  every write, and knows who is gone. When all start again, the swarm is whole within 4 s.
+  Some agents are overloaded and six crash, repeatedly, until 30 are down. The survivors have every write and detect
+  every crash. After all restart, membership converges within 4 s.
 agents: 60
 timing: network
 roundsMax: 500

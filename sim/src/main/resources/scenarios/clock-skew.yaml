@@ -1,6 +1,6 @@
 summary: >
-  A third of the machines has a wrong clock, by up to a minute. Every write is everywhere within 2 s all the same, and
-  the latest write wins.
+  A third of the clocks are wrong by up to a minute. Every write still reaches all agents within 2 s, and the latest
+  write wins.
 agents: 50
 timing: network
 roundsMax: 250

@@ -1,5 +1,5 @@
-# Ten agents end without a word; all others see them dead within suspicion's time. Later they start anew with nothing but
-# their incarnation and a few addresses, and get everything back.
+# Ten agents crash, and all others declare them dead within the suspicion timeout. They restart with only their
+# incarnation and a few addresses, and recover all state.
 agents: 100
 timing: network
 roundsMax: 100

@@ -1,6 +1,6 @@
 summary: >
-  Three times five agents crash, and start again 12 s later with nothing. The others know of each crash
-  within 8 s, and no write is lost.
+  Five agents crash and restart without their state 12 s later, three times. The others detect each crash within 8 s,
+  and no write is lost.
 agents: 50
 timing: network
 roundsMax: 300

@@ -1,6 +1,6 @@
-# A few agents are cut off for longer than deletions are remembered, and keys are deleted on either side meanwhile. Once
-# the swarm is whole again, nobody collects a deletion before everybody has heard of it: no deleted key comes back, and
-# for a minute more none does.
+# A few agents are partitioned for longer than tombstones are retained, while both sides delete keys. After the
+# partition heals, no tombstone is collected before all agents have it. No deleted key reappears, then or in the next
+# minute.
 agents: 40
 timing: lockstep
 roundsMax: 1200

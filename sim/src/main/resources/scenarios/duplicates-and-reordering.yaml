@@ -1,4 +1,4 @@
-# A third of all datagrams comes twice, and a third is overtaken by later ones: agreement does not mind.
+# A third of all datagrams are duplicated, and a third are reordered. The swarm still converges.
 agents: 200
 timing: network
 roundsMax: 20

@@ -1,4 +1,4 @@
-summary: agents crash one after the other, and the others see it
+summary: agents crash one after another, and the others detect the cascade
 agents: 40
 roundsMax: 600
 workload: {to: 500, perRound: 0, opinions: calm}

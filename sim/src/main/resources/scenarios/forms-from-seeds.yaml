@@ -1,4 +1,4 @@
-# A hundred agents start at once and know nobody but three seeds; ten more join later. All come to know all.
+# A hundred agents start at once and know only three seeds; ten more join later. Every agent discovers all others.
 agents: 100
 places: 110
 bootstrap: seeds

@@ -1,5 +1,5 @@
-# Somebody sends random and mutated datagrams in the agents' own names, 50 a round. No agent fails, no bound is broken,
-# nothing without its owner's seal is taken in, and the swarm agrees afterwards.
+# A non-member sends 50 random and mutated datagrams per round, spoofing members. No agent fails, exceeds a limit or
+# accepts an entry without its owner's signature, and the swarm converges afterwards.
 agents: 50
 timing: lockstep
 roundsMax: 62

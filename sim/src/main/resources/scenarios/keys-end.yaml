@@ -1,5 +1,5 @@
-# Half of all values end after ten seconds, and keys are written again and again, while the swarm is split for longer than
-# that and some agents crash. After its end nobody shows a key, all delete it, and no later write is lost for it.
+# Half of all values expire after 10 s and keys are overwritten, while some agents crash and the swarm is partitioned
+# for longer than the TTL. No agent serves an expired key, all delete it, and expiry never removes a later write.
 agents: 60
 timing: lockstep
 roundsMax: 600

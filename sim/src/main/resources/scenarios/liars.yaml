@@ -1,6 +1,6 @@
 summary: >
-  A stranger sends a hundred false datagrams a round in the names of members: noise, and altered copies of real ones. No
-  agent takes anything from them, and every write is everywhere within 2 s.
+  A non-member spoofs members with 100 datagrams per round: noise, and altered copies of real ones. No agent accepts
+  anything from them, and every write reaches all agents within 2 s.
 agents: 50
 timing: network
 roundsMax: 200

@@ -1,4 +1,4 @@
-# One datagram in ten is lost, all the time: an update still reaches 1,000 agents, a few rounds later.
+# 10 % of all datagrams are lost throughout. An update still reaches 1,000 agents, a few rounds later.
 agents: 1000
 timing: lockstep
 roundsMax: 15

@@ -1,6 +1,6 @@
 summary: >
-  For 20 s five members lie in every datagram: about who is alive, what they hold, what others wrote. No write
-  is lost, and 4 s after the last lie all agents agree and know who lives.
+  For 20 s, five Byzantine members falsify every datagram: liveness, their own state and other agents' entries. No write
+  is lost, and state and membership converge within 4 s of the last false datagram.
 agents: 50
 timing: network
 roundsMax: 250

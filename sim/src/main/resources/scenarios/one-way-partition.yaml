@@ -1,5 +1,5 @@
-# For 10 seconds a third of the swarm hears the others but is not heard: exchanges break half-way, probes fail in one
-# direction. Afterwards all agree, and nobody stays dead.
+# For 10 s, a third of the swarm can receive from the rest but not send to it, so exchanges break halfway and probes
+# fail in one direction. Afterwards the swarm converges, and no agent stays dead.
 agents: 100
 timing: network
 roundsMax: 90

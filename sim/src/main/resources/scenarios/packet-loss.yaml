@@ -1,5 +1,5 @@
 summary: >
-  The network loses 10 % of all datagrams, then 30 %, then half of them. Every write is everywhere within 4 s all the same.
+  The network loses 10 %, then 30 %, then 50 % of all datagrams. Every write still reaches all agents within 4 s.
 agents: 50
 timing: network
 roundsMax: 250

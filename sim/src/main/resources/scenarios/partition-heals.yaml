@@ -1,5 +1,5 @@
-# The swarm is split in two for 20 seconds, long enough that each side buries the other, and both write on. Once whole,
-# they find each other again, nobody stays dead, and everything written on either side is held by all.
+# The swarm is partitioned for 20 s, long enough for each side to declare the other dead, and both sides keep writing.
+# After the partition heals they reconnect, no agent stays dead, and all agents have all writes.
 agents: 100
 timing: network
 roundsMax: 160

@@ -1,6 +1,6 @@
 summary: >
-  All machines of one of three regions lose their power, and start again half a minute later with nothing. The others go
-  on, and know within 30 s that these agents are dead. No write is lost.
+  All machines in one of three regions lose power, and restart without their state 30 s later. The others keep running
+  and detect the crashes within 30 s. No write is lost.
 agents: 60
 timing: network
 roundsMax: 350

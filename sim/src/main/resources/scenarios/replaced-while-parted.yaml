@@ -1,6 +1,6 @@
-# Some of ten agents are cut off for longer than deletions are remembered, and keys are written and deleted on either side.
-# Meanwhile most agents are replaced: new ones join, old ones leave, and neither has seen who was cut off. Once the swarm is
-# whole again, all that was written on either side is there, and what was deleted is collected everywhere.
+# Some of ten agents are partitioned for longer than tombstones are retained, while both sides write and delete keys.
+# Meanwhile most agents are replaced by new ones that have never seen the other side. After the partition heals, all
+# writes survive and all tombstones are collected.
 agents: 10
 places: 22
 timing: lockstep

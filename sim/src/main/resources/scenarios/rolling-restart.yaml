@@ -1,6 +1,6 @@
 summary: >
-  Fifty agents are restarted for a new release, five at a time. Each batch leaves, is away for 2 s, and returns with what it
-  held. Every write is everywhere within 2 s, and nobody is taken for dead.
+  Fifty agents are restarted for an upgrade, five at a time. Each batch leaves, is down for 2 s and returns with its
+  state. Every write reaches all agents within 2 s, and no agent is declared dead.
 agents: 50
 timing: network
 roundsMax: 250

@@ -1,6 +1,6 @@
 summary: >
-  Ten machines sleep for 20 s, like laptops, and the others count them as dead. When they wake they have
-  everything that was written meanwhile within 4 s, and all know that they live.
+  Ten machines are suspended for 20 s, like laptops, and are declared dead. Within 4 s of resuming they have all writes
+  that they missed, and all agents consider them alive.
 agents: 50
 timing: network
 roundsMax: 250

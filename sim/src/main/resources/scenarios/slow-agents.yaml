@@ -1,6 +1,6 @@
 summary: >
-  For 20 s a fifth of the agents is so busy that it answers only every 0.8 s. Nobody is taken for dead, and every write is
-  everywhere within 2 s.
+  For 20 s, a fifth of the agents are so busy that they respond only every 0.8 s. No agent is declared dead, and every
+  write reaches all agents within 2 s.
 agents: 50
 timing: network
 roundsMax: 200

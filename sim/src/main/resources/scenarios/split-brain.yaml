@@ -1,6 +1,6 @@
 summary: >
-  The swarm is split in two for 20 s, and applications write on both sides. Both sides go on. Within 4 s of being
-  whole again, all agents hold what either side wrote, and nobody counts as dead.
+  The swarm is partitioned for 20 s, and both sides keep accepting writes. Within 4 s of healing, all agents have the
+  writes of both sides, and no agent is considered dead.
 agents: 60
 timing: network
 roundsMax: 200

@@ -1,4 +1,5 @@
-# Five updates a round for 20 rounds, from anywhere, to 100 agents: each is everywhere soon, and no write is lost.
+# Random agents out of 100 write five updates per round for 20 rounds. Each soon reaches all agents, and no write is
+# lost.
 agents: 100
 timing: lockstep
 roundsMax: 36

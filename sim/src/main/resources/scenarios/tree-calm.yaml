@@ -1,5 +1,5 @@
-# A tree of groups and nothing that goes wrong: one update is everywhere in the rounds that its levels need, nobody sends
-# more than its share, and nobody is suspected.
+# A tree without faults. One update reaches all agents in the rounds that its levels need, no agent exceeds its send
+# limit, and none is declared dead.
 agents: 1000
 topology: hierarchical
 fanout: 0

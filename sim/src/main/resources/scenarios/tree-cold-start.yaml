@@ -1,4 +1,5 @@
-# All start at once, and know nobody but three seeds that look for each other: somebody begins, and all are of one tree.
+# All agents start at once and know only three seeds, which try to join each other. One of them starts the tree, and all
+# agents end up in it.
 agents: 300
 bootstrap: seeds
 topology: hierarchical

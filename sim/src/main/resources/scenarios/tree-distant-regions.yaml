@@ -1,5 +1,5 @@
-# Four regions that only the way of a datagram tells apart, with groups of one region each: agents that come join one of
-# their region, since those answer first.
+# Four unlabelled regions that differ only in latency, with each group in one region. New agents join a group in their
+# own region, because it responds first.
 agents: 800
 places: 1200
 topology: hierarchical

@@ -1,5 +1,5 @@
-# One agent, and each round at most one in twenty of those that run joins: in groups of at most 16, so that units divide as
-# often as they would in a swarm of a hundred thousand, and a tree of three levels forms.
+# A swarm grows from one agent by up to 5 % per round. Groups have at most 16 members, so units split as often as they
+# would with 100,000 agents, and a tree of three levels forms.
 agents: 1
 places: 1500
 bootstrap: seeds

@@ -1,5 +1,5 @@
-# One agent, and each round one in twenty of those that run joins through three others, and nothing is written: what it takes to
-# form a tree from nothing but seeds. For as many agents as are asked for.
+# A swarm grows from one agent by 5 % per round, each joining through three members, without writes. Measures the cost
+# of forming a tree from seeds alone; --agents sets the final size.
 agents: 1
 places: 1500
 bootstrap: seeds

@@ -1,5 +1,5 @@
-# One agent, and each round at most one in twenty of those that run joins through somebody: groups form, elect leaders and
-# divide while something is written in every round, and nothing of it is lost.
+# A swarm grows from one agent by up to 5 % per round. Groups form, elect leaders and split while every round has a
+# write, and no write is lost.
 agents: 1
 places: 1000
 bootstrap: seeds

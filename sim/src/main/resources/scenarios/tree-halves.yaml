@@ -1,5 +1,5 @@
-# A tree is split in two for 30 seconds, across its groups, and both sides write on; once whole it is one tree again that
-# holds everything.
+# A tree is partitioned across its groups for 30 s, and both sides keep writing. After the partition heals, it is one
+# tree again and has all writes.
 agents: 1000
 topology: hierarchical
 fanout: 0

@@ -1,5 +1,5 @@
-# Four regions whose agents say where they are, and whose addresses do not: a swarm that grows from one agent ends with
-# groups of one region each.
+# Four regions that agents declare as their zone, and that their addresses do not reveal. A swarm that grows from one
+# agent ends with each group in one region.
 agents: 1
 places: 600
 bootstrap: seeds

@@ -1,5 +1,4 @@
-# Three leaders in ten end without a word while an update is on its way, and one datagram in
-# twenty is lost: a dead leader never costs an update.
+# 30 % of the leaders crash while an update spreads, with 5 % packet loss. A dead leader never loses an update.
 agents: 1000
 topology: hierarchical
 fanout: 0

@@ -1,5 +1,5 @@
-# One agent in a hundred and one leader in ten end without a word while an update is on its way, and one datagram in
-# twenty is lost: a dead leader never costs an update.
+# 1 % of all agents and 10 % of the leaders crash while an update spreads, with 5 % packet loss. A dead leader never
+# loses an update.
 agents: 1000
 topology: hierarchical
 fanout: 0

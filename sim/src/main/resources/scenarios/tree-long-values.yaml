@@ -1,5 +1,5 @@
-# Entries that are longer than a datagram travel in parts. Ten at a time are all that a group of forty may send, and its
-# members still answer each other's probes.
+# Entries larger than a datagram are sent in parts. Ten of them exhaust the send limit of a group of 40, but its members
+# still acknowledge each other's probes.
 agents: 40
 topology: hierarchical
 timing: network

@@ -1,5 +1,5 @@
-# One datagram in twenty is lost, jobs and their answers among them: they are sent again, announcements find who was
-# missed, and the update is everywhere a few rounds later.
+# 5 % of all datagrams are lost, including relay jobs and their acknowledgements. Resends and announcements reach the
+# agents that were missed, and the update arrives everywhere a few rounds later.
 agents: 1000
 topology: hierarchical
 fanout: 0

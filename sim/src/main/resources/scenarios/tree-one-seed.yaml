@@ -1,5 +1,5 @@
-# A swarm grows to 900 agents that are all told the same seed, which leads its group and soon the tree: it cannot answer all, and
-# those whom it names do.
+# A swarm grows to 900 agents that all have the same seed, which leads its group and soon the tree. It cannot serve all
+# of them, so it refers them to other agents.
 agents: 1
 places: 900
 bootstrap: seeds

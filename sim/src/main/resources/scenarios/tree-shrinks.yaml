@@ -1,4 +1,4 @@
-# Two thirds of a tree leave in three waves, others crash: groups that have become too small join others.
+# Two thirds of a tree leave in three waves, and others crash. Groups that become too small merge into others.
 agents: 1000
 topology: hierarchical
 fanout: 0

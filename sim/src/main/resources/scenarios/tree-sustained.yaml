@@ -1,5 +1,5 @@
-# Twenty updates a second from anywhere, packed into datagrams together, while one datagram in twenty is lost: nobody sends
-# more than its share, each update is everywhere about as soon as one alone, and no write is lost.
+# Random agents write 20 updates per second, which share datagrams, with 5 % packet loss. No agent exceeds its send
+# limit, each update spreads about as fast as a single one, and no write is lost.
 agents: 1000
 topology: hierarchical
 fanout: 0

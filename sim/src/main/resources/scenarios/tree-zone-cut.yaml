@@ -1,5 +1,5 @@
-# A zone loses all others while something is written, one datagram in twenty is lost everywhere; once it is back it learns
-# within ten rounds what it missed, or tells it.
+# A zone is partitioned during a write, with 5 % packet loss everywhere. Within ten rounds of reconnecting, the update
+# is on both sides.
 agents: 10000
 topology: hierarchical
 fanout: 0

@@ -1,4 +1,4 @@
-# A whole zone is gone at once, and starts anew half a minute later.
+# An entire zone crashes at once, and restarts 30 s later.
 agents: 1000
 topology: hierarchical
 fanout: 0

@@ -1,5 +1,5 @@
-# The clocks of three of ten machines are set to other times, up to an hour forward or back, and later set right again.
-# Nobody's update is lost or comes late, nothing that was replaced or deleted comes back, and the swarm agrees afterwards.
+# 30 % of the clocks are set up to an hour forward or back, and corrected later. No update is lost or delayed, no
+# overwritten or deleted value reappears, and the swarm converges.
 agents: 40
 timing: lockstep
 roundsMax: 200

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Turns YAML into records. The keys of a mapping are the components of a record, and a missing key keeps its default. Continues
- * after a problem, so that all problems are found.
+ * Binds YAML to records: the keys of a mapping are the components of a record, and a missing key keeps its default.
+ * Collects all problems instead of stopping at the first.
  */
 final class Binder {
     private final List<ConfigProblem> problems = new ArrayList<>();
@@ -29,37 +29,37 @@ final class Binder {
         return problems;
     }
 
-    /** Returns the defaults, changed by what the document says. */
+    /** Returns the defaults, overridden by the document's values. */
     <R extends Record> R bind(R defaults, Yaml document, String path) {
         if (!(document instanceof Mapping mapping)) {
-            return refuse(defaults, document.at(), path, "expected keys and values");
+            return reject(defaults, document.at(), path, "expected keys and values");
         }
         RecordComponent[] components = defaults.getClass().getRecordComponents();
-        refuseUnknown(components, mapping.fields(), path);
+        rejectUnknown(components, mapping.fields(), path);
         Object[] values = new Object[components.length];
         int before = problems.size();
         for (int i = 0; i < components.length; i++) {
-            Object standard = Records.get(components[i], defaults);
+            Object fallback = Records.get(components[i], defaults);
             String name = components[i].getName();
             Field field = mapping.fields().get(name);
             values[i] = field == null || field.value() instanceof Null
-                    ? standard
-                    : value(components[i].getType(), standard, field.value(), childPath(path, name));
+                    ? fallback
+                    : value(components[i].getType(), fallback, field.value(), childPath(path, name));
         }
-        return problems.size() > before ? defaults : make(defaults, values, mapping.at(), path);
+        return problems.size() > before ? defaults : construct(defaults, values, mapping.at(), path);
     }
 
-    private <R extends Record> R make(R defaults, Object[] values, Yaml.Mark at, String path) {
+    private <R extends Record> R construct(R defaults, Object[] values, Yaml.Mark at, String path) {
         try {
             return Records.with(defaults, values);
         } catch (InvocationTargetException e) {
             String message = e.getCause() instanceof IllegalArgumentException illegal ? illegal.getMessage() : null;
-            return refuse(defaults, at, path, message == null ? "refused: " + e.getCause() : message);
+            return reject(defaults, at, path, message == null ? "invalid: " + e.getCause() : message);
         }
     }
 
-    private Object value(Class<?> type, Object standard, Yaml found, String path) {
-        if (standard instanceof Record section && !Scalars.known(type)) {
+    private Object value(Class<?> type, Object fallback, Yaml found, String path) {
+        if (fallback instanceof Record section && !Scalars.known(type)) {
             return bind(section, found, path);
         }
         if (type == List.class) {
@@ -69,9 +69,9 @@ final class Binder {
             return tags(tags, path);
         }
         if (!(found instanceof Scalar scalar)) {
-            return refuse(standard, found.at(), path, "expected " + Scalars.expected(type));
+            return reject(fallback, found.at(), path, "expected " + Scalars.expected(type));
         }
-        return scalar(type, standard, scalar, path);
+        return scalar(type, fallback, scalar, path);
     }
 
     private Tags tags(Mapping mapping, String path) {
@@ -80,31 +80,31 @@ final class Binder {
             if (field.value() instanceof Null || field.value() instanceof Scalar) {
                 values.put(name, field.value() instanceof Scalar scalar ? scalar.text() : "");
             } else {
-                refuse("", field.at(), childPath(path, name), "expected a text");
+                reject("", field.at(), childPath(path, name), "expected text");
             }
         });
         try {
             return new Tags(values);
         } catch (IllegalArgumentException e) {
-            return refuse(Tags.NONE, mapping.at(), path, String.valueOf(e.getMessage()));
+            return reject(Tags.NONE, mapping.at(), path, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Converts a text to the type of a component. */
-    Object scalar(Class<?> type, Object standard, Scalar scalar, String path) {
+    /** Parses a scalar as the type of a component. Records a problem and returns {@code fallback} if it is invalid. */
+    Object scalar(Class<?> type, Object fallback, Scalar scalar, String path) {
         try {
             return Scalars.parse(type, scalar.text());
         } catch (IllegalArgumentException | ArithmeticException e) {
             String expected = "expected " + Scalars.expected(type) + ", found \"" + scalar.text() + "\"";
-            return refuse(standard, scalar.at(), path, expected);
+            return reject(fallback, scalar.at(), path, expected);
         }
     }
 
-    /** Reads a command that is only a program. No shell splits it, so arguments need a list. */
+    /** Reads a command given as a single program. No shell splits it, so arguments require a list. */
     private List<String> program(Scalar word, String path) {
         String program = String.valueOf(scalar(String.class, "", word, path));
         return program.isEmpty() || program.contains(" ")
-                ? refuse(List.of(), word.at(), path, "expected a program, or a list such as [./script, --fast]")
+                ? reject(List.of(), word.at(), path, "expected a program, or a list such as [./script, --fast]")
                 : List.of(program);
     }
 
@@ -113,26 +113,26 @@ final class Binder {
             return program(word, path);
         }
         if (!(found instanceof Sequence sequence)) {
-            return refuse(List.of(), found.at(), path, "expected a list");
+            return reject(List.of(), found.at(), path, "expected a list");
         }
-        boolean places = path.equals("agent.join");
-        Record begins = RecordLists.item(path);
+        boolean addresses = path.equals("agent.join");
+        Record itemDefaults = RecordLists.item(path);
         List<Object> items = new ArrayList<>();
         for (Yaml item : sequence.items()) {
-            Class<?> type = places ? HostPort.class : String.class;
+            Class<?> type = addresses ? HostPort.class : String.class;
             String at = path + "[" + items.size() + "]";
-            if (begins != null) {
-                items.add(bind(begins, item, at));
+            if (itemDefaults != null) {
+                items.add(bind(itemDefaults, item, at));
             } else if (item instanceof Scalar scalar) {
                 items.add(scalar(type, "", scalar, at));
             } else {
-                refuse("", item.at(), at, "expected " + Scalars.expected(type));
+                reject("", item.at(), at, "expected " + Scalars.expected(type));
             }
         }
         return List.copyOf(items);
     }
 
-    private void refuseUnknown(RecordComponent[] components, Map<String, Field> fields, String path) {
+    private void rejectUnknown(RecordComponent[] components, Map<String, Field> fields, String path) {
         List<String> known =
                 Arrays.stream(components).map(RecordComponent::getName).toList();
         fields.forEach((name, field) -> {
@@ -142,8 +142,8 @@ final class Binder {
         });
     }
 
-    <T> T refuse(T instead, Yaml.Mark at, String path, String message) {
+    <T> T reject(T fallback, Yaml.Mark at, String path, String message) {
         problems.add(new ConfigProblem(at, path, message));
-        return instead;
+        return fallback;
     }
 }

@@ -1,11 +1,11 @@
 package io.murmur.config;
 
-/** Checks the range of a setting when its record is made. */
+/** Validates settings in record constructors. */
 final class Check {
     private Check() {}
 
-    static void that(boolean holds, String message) {
-        if (!holds) {
+    static void that(boolean condition, String message) {
+        if (!condition) {
             throw new IllegalArgumentException(message);
         }
     }

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How an agent learns whether a service is healthy. At most one of the first four is set. Without any, the service counts as
- * healthy while its agent is alive.
+ * The health check of a service. At most one of {@code http}, {@code tcp}, {@code ttl} and {@code command} is set. A
+ * service without a check is healthy while its agent is alive.
  *
- * @param http healthy if this address answers with a status from 200 to 299
- * @param tcp healthy if this place accepts a connection, host:port
- * @param ttl healthy for so long after each heartbeat of the application
- * @param command healthy if this program ends with code 0; the program, then its arguments
- * @param every the time between two checks
- * @param within how long a check may take
+ * @param http passes if this URL responds with a status from 200 to 299
+ * @param tcp passes if this host:port accepts a connection
+ * @param ttl passes for this long after each heartbeat from the application
+ * @param command passes if this program, followed by its arguments, exits with code 0
+ * @param every the interval between checks
+ * @param within the timeout of a check
  */
 public record CheckSpec(
         String http,
@@ -34,8 +34,8 @@ public record CheckSpec(
         long kinds = Stream.of(!http.isEmpty(), !tcp.isEmpty(), ttl.nanos() > 0, !command.isEmpty())
                 .filter(set -> set)
                 .count();
-        Check.that(kinds <= 1, "a check has one of http, tcp, ttl and command");
-        Check.that(http.isEmpty() || isHttp(http), "http must be an address such as http://127.0.0.1:8080/health");
+        Check.that(kinds <= 1, "a check can have only one of http, tcp, ttl and command");
+        Check.that(http.isEmpty() || isHttp(http), "http must be a URL such as http://127.0.0.1:8080/health");
         if (!tcp.isEmpty()) {
             Check.that(HostPort.parse(tcp).port() > 0, "tcp needs a port");
         }
@@ -59,12 +59,12 @@ public record CheckSpec(
         }
     }
 
-    /** Returns how long a check may take. It ends before the next one begins, whatever {@code within} says. */
+    /** Returns the effective timeout: {@code within}, capped at the interval so that checks never overlap. */
     public ConfigDuration limit() {
         return within.nanos() <= every.nanos() ? within : every;
     }
 
-    /** Returns the host that the check reaches; empty if it reaches none. */
+    /** Returns the host that the check connects to, or an empty string if there is none. */
     public String host() {
         String host = !http.isEmpty()
                 ? URI.create(http).getHost()
@@ -72,7 +72,7 @@ public record CheckSpec(
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** Returns the check in a few words, without the arguments of a command. */
+    /** Returns a short description that omits a command's arguments. */
     @Override
     public String toString() {
         return !http.isEmpty()

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** All settings of a sidecar. The shipped {@code murmur.yaml} documents each one under the name of its record component. */
+/**
+ * The configuration of an agent. The bundled {@code murmur.yaml} documents each setting under the name of its record
+ * component.
+ */
 public record Config(
         Swarm swarm,
         Agent agent,
@@ -34,20 +37,20 @@ public record Config(
 
     public Config {
         GossipSettings rounds = rounds(swarm, gossip);
-        long mates = Settings.retentionNanosMin(rounds, membership.settings());
-        long groups = swarm.topology == Topology.FLAT
+        long memberNanos = Settings.retentionNanosMin(rounds, membership.settings());
+        long groupNanos = swarm.topology == Topology.FLAT
                 ? 0
                 : rounds.driftNanosMax() + tree.settings(gossip.interval()).noticeNanosMax();
-        long least = Math.ceilDiv(Math.max(mates, groups), MILLI) * MILLI;
+        long tombstoneNanosMin = Math.ceilDiv(Math.max(memberNanos, groupNanos), MILLI) * MILLI;
         Check.that(
-                gossip.tombstone().nanos() >= least,
-                "gossip.tombstone must be at least " + new ConfigDuration(least) + ", in which every cut is noticed");
+                gossip.tombstone().nanos() >= tombstoneNanosMin,
+                "gossip.tombstone must be at least " + new ConfigDuration(tombstoneNanosMin) + ", the time needed to detect a partition");
         Check.that(
                 security.passport.isEmpty() || !store.dataDir.isEmpty(),
-                "security.passport needs store.dataDir: without it an agent is another one at each start");
+                "security.passport needs store.dataDir: without it the agent has a new identity after each restart");
         Check.that(
                 !services.metrics() || !telemetry.prometheus().isEmpty(),
-                "services.metrics needs telemetry.prometheus: the place that it is about");
+                "services.metrics needs telemetry.prometheus: the endpoint to publish");
     }
 
     /** The defaults, which suit a local network. */
@@ -91,8 +94,8 @@ public record Config(
     /**
      * The swarm that the agent belongs to.
      *
-     * @param id the swarm's name; datagrams of other swarms are ignored
-     * @param topology its shape, the same at all agents
+     * @param id the swarm's name; datagrams from other swarms are ignored
+     * @param topology must be the same on all agents
      */
     public record Swarm(String id, Topology topology) implements Section {
         public Swarm {
@@ -100,7 +103,7 @@ public record Config(
         }
     }
 
-    /** The shape of a swarm. */
+    /** The topology of a swarm. */
     public enum Topology {
         /** Every agent knows all others. */
         FLAT,
@@ -109,17 +112,17 @@ public record Config(
     }
 
     /**
-     * The agent itself: its name, and where it is.
+     * The agent's name, location and addresses.
      *
-     * @param name for humans; empty for the host's name
-     * @param bind where datagrams are received
-     * @param zone the agent's location: labels between slashes, from the largest area to the smallest; empty if unknown
-     * @param advertise the address that other agents get, a host or host:port; if empty, the bound address or, with a wildcard,
-     *     the address that reaches the seeds
-     * @param join the addresses of agents to join; their names are resolved again and again
-     * @param leave how long an agent that leaves keeps telling the others
-     * @param tags what else is said of the agent
-     * @param load whether the agent tells the swarm how busy its machine is
+     * @param name human-readable; empty for the host name
+     * @param zone the location as slash-separated labels, from the largest area to the smallest; empty if unknown
+     * @param bind the address that receives datagrams
+     * @param advertise the host or host:port that peers send to; empty for the bound address or, if that is a wildcard,
+     *     the local address that reaches the seeds
+     * @param join the seed addresses; names are resolved periodically
+     * @param leave how long a leaving agent keeps announcing its departure
+     * @param tags metadata that the agent publishes
+     * @param load whether the agent publishes its machine's load
      */
     public record Agent(
             String name,
@@ -133,27 +136,27 @@ public record Config(
             implements Section {
         public Agent {
             Check.that(
-                    Zone.isOne(zone), "zone must be labels between slashes, up to " + Zone.LABEL_BYTES_MAX + " bytes");
-            refuseZone("bind", bind);
-            join.forEach(place -> refuseZone("join", place));
+                    Zone.isOne(zone), "zone must be slash-separated labels of up to " + Zone.LABEL_BYTES_MAX + " bytes");
+            rejectLinkLocal("bind", bind);
+            join.forEach(address -> rejectLinkLocal("join", address));
             if (!advertise.isEmpty()) {
-                refuseZone("advertise", HostPort.parse(advertise, bind.port()));
+                rejectLinkLocal("advertise", HostPort.parse(advertise, bind.port()));
             }
         }
 
-        private static void refuseZone(String knob, HostPort place) {
+        private static void rejectLinkLocal(String setting, HostPort address) {
             Check.that(
-                    !place.needsZone(),
-                    knob + ": agents cannot tell each other the link-local address " + place.host()
-                            + ", which every machine reads as one of its own network; use another of that machine's");
+                    !address.needsZone(),
+                    setting + ": cannot use the link-local address " + address.host()
+                            + ", which has a different meaning on each machine; use another address of that machine");
         }
 
-        /** Makes a section without a location. */
+        /** Creates a section without a zone. */
         public Agent(String name, HostPort bind, String advertise, List<HostPort> join, ConfigDuration leave) {
             this(name, "", bind, advertise, join, leave);
         }
 
-        /** Makes a section for an agent that does not tell its load. */
+        /** Creates a section for an agent that does not publish its load. */
         public Agent(
                 String name,
                 String zone,
@@ -165,7 +168,7 @@ public record Config(
             this(name, zone, bind, advertise, join, leave, tags, false);
         }
 
-        /** Makes a section without tags. */
+        /** Creates a section without tags. */
         public Agent(
                 String name, String zone, HostPort bind, String advertise, List<HostPort> join, ConfigDuration leave) {
             this(name, zone, bind, advertise, join, leave, Tags.NONE);
@@ -173,16 +176,16 @@ public record Config(
     }
 
     /**
-     * The keys of the swarm, and the signatures of entries.
+     * Encryption keys, entry signatures and voter credentials.
      *
-     * @param keys of the swarm, in Base64: the first seals, all open
-     * @param keyFile a file with such keys, one a line, instead
-     * @param signatures how owners seal their entries
-     * @param seals whether a signature covers one entry or several
-     * @param sendersMax the most senders whose datagrams are remembered, so that none is accepted twice
-     * @param envelopeMin the oldest version of the envelope that is used, 1 or 2, with agents that know no newer one
-     * @param authority the public key that vouches for the first voters: a file or its text; empty if the swarm decides nothing
-     * @param passport the file with the agent's passport; empty if it has none
+     * @param keys the swarm's keys in Base64; the first encrypts, and all decrypt
+     * @param keyFile a file with one key per line, as an alternative to {@code keys}
+     * @param signatures how owners sign their entries
+     * @param seals whether a signature covers one entry or a batch
+     * @param sendersMax the maximum number of senders tracked for replay protection
+     * @param envelopeMin the oldest envelope version in use, 1 or 2
+     * @param authority the public key that certifies the first voters, as a path or inline; empty to disable voting
+     * @param passport the file with the agent's passport (its signed identity); empty for none
      */
     public record Security(
             @Live List<String> keys,
@@ -199,24 +202,24 @@ public record Config(
             Check.that(envelopeMin == 1 || envelopeMin == 2, "envelopeMin must be 1 or 2");
             Check.that(
                     authority.isEmpty() || signatures == Signatures.ED25519,
-                    "authority needs signatures: ed25519, or anybody could ask and answer in another agent's name");
+                    "authority needs signatures: ed25519, or any member could ask and vote in another agent's name");
             Check.that(
-                    passport.isEmpty() || !authority.isEmpty(), "passport needs authority: the key that has signed it");
+                    passport.isEmpty() || !authority.isEmpty(), "passport needs authority: the key that signed it");
         }
 
-        /** Makes a section that works with agents of every release. */
+        /** Creates a section that is compatible with every release. */
         public Security(List<String> keys, String keyFile, Signatures signatures, int sendersMax) {
             this(keys, keyFile, signatures, Seals.SINGLE, sendersMax, 1, "", "");
         }
 
-        /** Leaves the keys out, because they must not appear in a log. */
+        /** Omits the keys, which must not appear in a log. */
         @Override
         public String toString() {
             return "Security[" + keys.size() + " keys, keyFile=" + keyFile + ", signatures=" + signatures + "]";
         }
     }
 
-    /** How owners seal their entries. */
+    /** How owners sign their entries. */
     public enum Signatures {
         ED25519,
         NONE
@@ -224,24 +227,24 @@ public record Config(
 
     /** How many entries a signature covers. */
     public enum Seals {
-        /** One. Agents of every release can read it. */
+        /** One entry. Every release accepts this. */
         SINGLE,
-        /** All that an agent wrote since it last told any. Agents of the release of 2026-11-30 refuse such entries. */
+        /** All entries written since the agent last sent any. Release 0.1 rejects such entries. */
         BATCH
     }
 
     /**
-     * How datagrams travel.
+     * The UDP transport.
      *
-     * @param sockets the system interface
-     * @param mtu bytes of UDP payload that a datagram never exceeds
-     * @param receiveBuffer the socket's receive buffer that is asked of the system
-     * @param sendBuffer the socket's send buffer that is asked of the system
-     * @param datagramsMax the most datagrams in one gossip interval, in a flat swarm; a tree has a setting of its own
+     * @param sockets the socket implementation
+     * @param mtu the maximum UDP payload of a datagram
+     * @param receiveBuffer the requested size of the socket's receive buffer
+     * @param sendBuffer the requested size of the socket's send buffer
+     * @param datagramsMax the send limit per gossip interval in a flat swarm; a tree has its own
      */
     public record Transport(Sockets sockets, Size mtu, Size receiveBuffer, Size sendBuffer, int datagramsMax)
             implements Section {
-        /** A datagram must hold an entry with the longest key. */
+        /** A datagram must fit an entry with the longest key. */
         private static final int MTU_MIN = 1_200;
 
         private static final int MTU_MAX = 2_000;
@@ -258,42 +261,41 @@ public record Config(
     }
 
     /**
-     * The sizes of caches, in things that they hold.
+     * Cache capacities, in items.
      *
-     * @param verified seals known to be genuine
-     * @param decoded entries recognised by their bytes
-     * @param peers addresses in the system's form
-     * @param proofs proofs of the present state
+     * @param verified signatures that have been verified
+     * @param decoded decoded entries, keyed by their bytes
+     * @param peers socket addresses of peers
+     * @param proofs proofs for the current state
      */
     public record Caches(int verified, int decoded, int peers, int proofs) implements Section {
         public Caches {
             Check.that(
                     verified >= 0 && decoded >= 1 && peers >= 0 && proofs >= 0,
-                    "a cache cannot be smaller than nothing, decoded not than 1");
+                    "decoded must be at least 1, and no cache size can be negative");
         }
     }
 
     /**
      * The local HTTP API.
      *
-     * @param enabled whether to serve it
-     * @param bind where
-     * @param exposed whether the address may be another than loopback
-     * @param bodyMax the longest request body
-     * @param writeWait how long a write waits for a busy agent before it is refused
-     * @param watchHistory the number of changes that are kept for interrupted watches
-     * @param watchersMax the most watches at a time
-     * @param heartbeat the time between two heartbeats of a watch without events
-     * @param hosts the names that requests may use for this API, besides addresses and localhost
-     * @param health the address that tells the agent's health and nothing else, host:port; empty for none
-     * @param socket the file of the Unix socket that serves the API, too; empty for none
-     * @param socketMode the permissions of that file, in octal
-     * @param tokens the file with the tokens that requests at {@code bind} need; empty if they need none
-     * @param certificate the file with the certificate that is shown at {@code bind}; empty for plain HTTP
-     * @param privateKey the file with the key of the certificate
-     * @param audit the file that records changes; empty for none
-     * @param auditSize the longest that this file gets
-     * @param auditFiles the number of such files that are kept
+     * @param enabled whether to serve the API at {@code bind}
+     * @param exposed whether {@code bind} may be a non-loopback address
+     * @param bodyMax the maximum size of a request body
+     * @param writeWait how long a write waits for a busy agent before it is rejected
+     * @param watchHistory the number of changes retained for resuming watches
+     * @param watchersMax the maximum number of concurrent watches
+     * @param heartbeat the interval between heartbeats on an idle watch
+     * @param hosts the accepted host names, in addition to IP addresses and localhost
+     * @param health a host:port that serves only the health routes; empty for none
+     * @param socket the path of a Unix socket that also serves the API; empty for none
+     * @param socketMode the permissions of that socket, in octal
+     * @param tokens the file of tokens that requests to {@code bind} must present; empty to require none
+     * @param certificate the file with the TLS certificate for {@code bind}; empty for plain HTTP
+     * @param privateKey the file with the certificate's private key
+     * @param audit the path of the audit log; empty for none
+     * @param auditSize the size at which the audit log is rotated
+     * @param auditFiles the number of audit files to retain
      */
     public record Api(
             boolean enabled,
@@ -318,7 +320,7 @@ public record Config(
         public Api {
             Check.that(bodyMax.bytes() <= Integer.MAX_VALUE, "bodyMax must be below 2GiB");
             Check.that(
-                    watchHistory >= 1 && watchersMax >= 0, "watchHistory must be at least 1, watchersMax not negative");
+                    watchHistory >= 1 && watchersMax >= 0, "watchHistory must be at least 1, and watchersMax cannot be negative");
             Check.that(heartbeat.nanos() >= 1_000_000, "heartbeat must be at least 1ms");
             Check.that(
                     hosts.stream().allMatch(host -> host.matches("[\\w.-]+")),
@@ -327,12 +329,12 @@ public record Config(
                 HostPort.parse(health);
             }
             Check.that(socketMode.matches("0?[0-7]{3}"), "socketMode must be three octal digits, such as 0660");
-            Check.that(certificate.isEmpty() == privateKey.isEmpty(), "certificate and privateKey need each other");
+            Check.that(certificate.isEmpty() == privateKey.isEmpty(), "certificate and privateKey must be set together");
             Check.that(auditSize.bytes() >= 1_024, "auditSize must be at least 1KiB");
             Check.that(auditFiles >= 1, "auditFiles must be at least 1");
         }
 
-        /** Returns the permissions of the file of the Unix socket. */
+        /** Returns {@code socketMode} as a set of permissions. */
         public Set<PosixFilePermission> socketUsers() {
             int bits = Integer.parseInt(socketMode, 8);
             PosixFilePermission[] all = PosixFilePermission.values();
@@ -342,7 +344,7 @@ public record Config(
                     .collect(Collectors.toSet());
         }
 
-        /** Makes a section without what is off by default. */
+        /** Creates a section with all optional features off. */
         public Api(
                 boolean enabled,
                 HostPort bind,
@@ -375,13 +377,13 @@ public record Config(
     }
 
     /**
-     * The data directory, and how safe a write is.
+     * Persistence and write durability.
      *
-     * @param dataDir the data directory; if empty, the agent forgets everything when it ends
-     * @param interval the time between two saves
-     * @param sync when a write is answered
-     * @param whenFailed what happens to writes while the disk fails
-     * @param eraseAfter the longest time that a deleted value stays in the data directory
+     * @param dataDir the data directory; if empty, the agent loses all state when it stops
+     * @param interval the interval between saves
+     * @param sync when a write is acknowledged
+     * @param whenFailed how writes are handled while the disk is failing
+     * @param eraseAfter the maximum time for which a deleted value remains in the data directory
      */
     public record Store(
             String dataDir, ConfigDuration interval, Sync sync, WhenFailed whenFailed, ConfigDuration eraseAfter)
@@ -392,7 +394,9 @@ public record Config(
             Check.that(eraseAfter.nanos() >= 120_000_000_000L, "eraseAfter must be at least 2m");
         }
 
-        /** Makes a section that answers writes before they are on the disk, and accepts them while the disk fails. */
+        /**
+         * Creates a section that acknowledges writes before they are saved, and accepts them while the disk is failing.
+         */
         public Store(String dataDir, ConfigDuration interval) {
             this(
                     dataDir,
@@ -403,39 +407,38 @@ public record Config(
         }
     }
 
-    /** When a write is answered. */
+    /** When a write is acknowledged. */
     public enum Sync {
-        /** Once the agent holds it; it is saved at the next interval. */
+        /** Once it is applied in memory; it is saved at the next interval. */
         INTERVAL,
         /** Once it is on the agent's disk. */
         ALWAYS
     }
 
-    /** What happens to writes while the disk fails. */
+    /** How writes are handled while the disk is failing. */
     public enum WhenFailed {
-        /** They are accepted, and saved when the disk works again. */
+        /** Writes are accepted, and saved when the disk recovers. */
         ACCEPT,
-        /** They are refused. */
+        /** Writes are rejected. */
         REFUSE
     }
 
     /**
-     * What the agent prints on standard error.
+     * Logging to standard error.
      *
-     * @param format of each line
-     * @param level the lowest level that is printed
+     * @param level the lowest level that is logged
      */
     public record Log(LogFormat format, @Live LogLevel level) implements Section {}
 
-    /** The format of a line of the log. */
+    /** The format of log lines. */
     public enum LogFormat {
         /** Time, level and message. */
         PLAIN,
-        /** One JSON object a line. */
+        /** One JSON object per line. */
         JSON
     }
 
-    /** The level of a line in the log. */
+    /** The severity of a log line. */
     public enum LogLevel {
         DEBUG,
         INFO,
@@ -443,10 +446,10 @@ public record Config(
         ERROR
     }
 
-    /** A part of the configuration. Each part has a type of its own. */
+    /** A section of the configuration. Each section has its own type. */
     public interface Section {}
 
-    /** Returns this configuration with another section in place of the one of that type. */
+    /** Returns a copy in which {@code other} replaces the section of its type. */
     public Config with(Section other) {
         return Records.with(this, other);
     }
@@ -456,18 +459,18 @@ public record Config(
         return swarm.topology == Topology.HIERARCHICAL;
     }
 
-    /** Returns the settings of the tree of groups. They have no effect in a flat swarm. */
+    /** Returns the tree's settings, which have no effect in a flat swarm. */
     public HierarchySettings hierarchy() {
         return tree.settings(gossip.interval());
     }
 
-    /** Returns the settings of gossip. In a tree, updates spread along its branches, and gossip only finds what was missed. */
+    /** Returns the gossip settings. A tree spreads updates along its branches, so gossip there only repairs gaps. */
     private static GossipSettings rounds(Swarm swarm, GossipConfig gossip) {
         GossipSettings settings = gossip.settings();
         return swarm.topology == Topology.FLAT ? settings : settings.withQuiet(0, settings.quietIntervalNanosMax());
     }
 
-    /** Returns the send limit. A tree has settings of its own for it. */
+    /** Returns the send limit for the configured topology. */
     private Allowance allowance() {
         long intervalNanos = gossip.interval().nanos();
         return swarm.topology == Topology.FLAT
@@ -475,7 +478,7 @@ public record Config(
                 : hierarchy().spread().allowance(intervalNanos);
     }
 
-    /** Returns the settings of the kernel. */
+    /** Returns the settings of the protocol kernel. */
     public Settings settings() {
         return new Settings(
                 rounds(swarm, gossip),

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The difference between the configuration of a running agent and the one that it has just read.
+ * The difference between a running agent's configuration and a reloaded one.
  *
- * @param config the configuration of the running agent, with the new values of all settings that may change while it runs
- * @param taken the paths of these settings
- * @param restart the paths of changed settings that need a restart
+ * @param config the running configuration, with the new values of all {@link Live} settings
+ * @param taken the paths of the live settings that changed
+ * @param restart the paths of the changed settings that require a restart
  */
 public record ConfigChange(Config config, List<String> taken, List<String> restart) {
     /** Compares two configurations. */
@@ -28,15 +28,15 @@ public record ConfigChange(Config config, List<String> taken, List<String> resta
         RecordComponent[] components = running.getClass().getRecordComponents();
         Object[] values = new Object[components.length];
         for (int i = 0; i < components.length; i++) {
-            Object now = Records.get(components[i], running);
+            Object current = Records.get(components[i], running);
             Object next = Records.get(components[i], wanted);
             String name = childPath(path, components[i].getName());
-            values[i] = now;
-            if (now instanceof Record section && !Scalars.known(components[i].getType())) {
+            values[i] = current;
+            if (current instanceof Record section && !Scalars.known(components[i].getType())) {
                 values[i] = merge(section, (Record) next, name, taken, restart);
-            } else if (!now.equals(next)) {
+            } else if (!current.equals(next)) {
                 boolean live = components[i].isAnnotationPresent(Live.class);
-                values[i] = live ? next : now;
+                values[i] = live ? next : current;
                 (live ? taken : restart).add(name);
             }
         }

@@ -3,25 +3,21 @@ package io.murmur.config;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A length of time.
- *
- * @param nanos at least 0
- */
+/** A non-negative duration, written as in the configuration. */
 public record ConfigDuration(long nanos) {
     private static final Pattern TEXT = Pattern.compile("(\\d{1,12})\\s*(ns|us|ms|s|m|h|d)");
     private static final String[] UNITS = {"d", "h", "m", "s", "ms", "us"};
 
     public ConfigDuration {
         if (nanos < 0) {
-            throw new IllegalArgumentException("a time of " + nanos + " ns");
+            throw new IllegalArgumentException("negative duration: " + nanos + " ns");
         }
     }
 
     /**
-     * Reads {@code 200ms}, {@code 5s}, {@code 10m}, {@code 1h}, {@code 1d}, also {@code us} and {@code ns}.
+     * Parses an integer with one of the units ns, us, ms, s, m, h and d, such as {@code 200ms}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static ConfigDuration parse(String text) {
         Matcher matcher = TEXT.matcher(text.strip());
@@ -43,7 +39,7 @@ public record ConfigDuration(long nanos) {
         };
     }
 
-    /** Returns a text for {@link #parse}, in the largest unit that divides the time. */
+    /** Formats the duration for {@link #parse}, in the largest unit that divides it. */
     @Override
     public String toString() {
         for (String unit : UNITS) {

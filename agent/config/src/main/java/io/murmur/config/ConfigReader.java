@@ -26,18 +26,20 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads configurations: the defaults, then a file, then the environment. */
+/**
+ * Reads a configuration. In ascending precedence, its sources are the defaults, a file, the environment and options.
+ */
 public final class ConfigReader {
-    /** The prefix of environment variables that are settings. */
+    /** The prefix of environment variables that override settings. */
     public static final String PREFIX = "MURMUR_";
 
-    /** Variables of the launcher and of the command line. */
-    private static final List<String> OTHERS = List.of(
+    /** Variables that belong to the launcher and the CLI. */
+    private static final List<String> NON_SETTINGS = List.of(
             "MURMUR_JAVA_OPTS", "MURMUR_API", "MURMUR_TOKEN", "MURMUR_CA", "MURMUR_LOCK_TOKEN", CallerLocale.SAVED);
 
     /**
-     * Matches variables that Kubernetes sets for every Service, and Docker for a linked container. If one is called {@code
-     * murmur}, its variables have the same prefix as ours.
+     * Matches the variables that Kubernetes sets for each Service, and Docker for each linked container. They have our
+     * prefix if the Service or container is called {@code murmur}.
      */
     private static final Pattern SERVICE = Pattern.compile(
             "MURMUR_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
@@ -51,15 +53,15 @@ public final class ConfigReader {
         this.environment = environment;
     }
 
-    /** Returns the shipped {@code murmur.yaml}, which documents every setting. */
+    /** Returns the bundled {@code murmur.yaml}, which documents every setting. */
     public static String documented() {
         try (InputStream in = ConfigReader.class.getResourceAsStream("/io/murmur/config/murmur.yaml")) {
             if (in == null) {
-                throw new IllegalStateException("murmur.yaml is part of this module");
+                throw new IllegalStateException("murmur.yaml is missing from the class path");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new IllegalStateException("resources can be read", e);
+            throw new IllegalStateException("cannot read the bundled murmur.yaml", e);
         }
     }
 
@@ -68,18 +70,18 @@ public final class ConfigReader {
         return read(file, Map.of(), environment);
     }
 
-    /** Reads the same and options, which win over both. They are named by the paths of their settings. */
+    /** Reads a file, the environment and options, which are keyed by setting path. */
     public static Config read(Path file, Map<String, Setting> options, Map<String, String> environment)
             throws ConfigException {
         return read(file.toString(), TextFile.read(file), options, environment);
     }
 
-    /** Reads a document and the environment. Problems call the document {@code name}. */
+    /** Reads a document and the environment. Errors refer to the document as {@code name}. */
     public static Config read(String name, String document, Map<String, String> environment) throws ConfigException {
         return read(name, document, Map.of(), environment);
     }
 
-    /** Reads the same and options, which win over both. They are named by the paths of their settings. */
+    /** Reads a document, the environment and options, which are keyed by setting path. */
     public static Config read(
             String name, String document, Map<String, Setting> options, Map<String, String> environment)
             throws ConfigException {
@@ -98,7 +100,7 @@ public final class ConfigReader {
         return config;
     }
 
-    /** Returns the variable of a setting: {@code gossip.newsInterval} has {@code MURMUR_GOSSIP_NEWS_INTERVAL}. */
+    /** Returns a setting's variable, such as {@code MURMUR_GOSSIP_NEWS_INTERVAL} for {@code gossip.newsInterval}. */
     public static String variable(String path) {
         String words = path.replace('.', '_').replaceAll("([a-z])([A-Z])", "$1_$2");
         return PREFIX + words.toUpperCase(Locale.ROOT);
@@ -111,33 +113,33 @@ public final class ConfigReader {
         return paths;
     }
 
-    /** Returns variables with our prefix that are no setting, each with the name that was probably meant. */
+    /** Returns the variables that have our prefix but match no setting, each with a hint. */
     public static Map<String, String> unused(Map<String, String> environment) {
         List<String> variables = settings().stream().map(ConfigReader::variable).toList();
         Map<String, String> unused = new TreeMap<>();
         environment.forEach((name, value) -> {
             if (name.startsWith(PREFIX)
-                    && !OTHERS.contains(name)
+                    && !NON_SETTINGS.contains(name)
                     && !variables.contains(name)
-                    && !ofService(name, value)) {
-                unused.put(name, ClosestWord.unknown(name, variables, "`murmur agent --print-config` has every knob"));
+                    && !isServiceVariable(name, value)) {
+                unused.put(name, ClosestWord.unknown(name, variables, "`murmur agent --print-config` lists every setting"));
             }
         });
         return unused;
     }
 
-    private static boolean ofService(String name, String value) {
+    private static boolean isServiceVariable(String name, String value) {
         return SERVICE.matcher(name).matches() || (name.endsWith("_PORT") && value.matches("(tcp|udp|sctp)://.*"));
     }
 
     /** Collects the paths of all settings below a record. */
     static void paths(Record record, String path, List<String> into) {
         for (RecordComponent component : record.getClass().getRecordComponents()) {
-            String below = childPath(path, component.getName());
+            String child = childPath(path, component.getName());
             if (Records.get(component, record) instanceof Record section && !Scalars.known(component.getType())) {
-                paths(section, below, into);
+                paths(section, child, into);
             } else {
-                into.add(below);
+                into.add(child);
             }
         }
     }
@@ -148,44 +150,44 @@ public final class ConfigReader {
         String last = "";
         for (int i = 0; i < components.length; i++) {
             Object value = Records.get(components[i], record);
-            String below = childPath(path, components[i].getName());
-            Setting said = said(below);
+            String child = childPath(path, components[i].getName());
+            Setting given = findOverride(child);
             if (value instanceof Record section && !Scalars.known(components[i].getType())) {
-                values[i] = override(section, below);
+                values[i] = override(section, child);
             } else {
-                values[i] = said == null ? value : parse(components[i].getType(), value, said, below);
-                last = said == null ? last : said.by();
+                values[i] = given == null ? value : parse(components[i].getType(), value, given, child);
+                last = given == null ? last : given.by();
             }
         }
         try {
             return Records.with(record, values);
         } catch (InvocationTargetException e) {
             Throwable cause = e.getCause();
-            String message = cause == null ? "refused" : String.valueOf(cause.getMessage());
-            return binder.refuse(record, new Mark(last, 0, 0), path, message);
+            String message = cause == null ? "invalid" : String.valueOf(cause.getMessage());
+            return binder.reject(record, new Mark(last, 0, 0), path, message);
         }
     }
 
-    private @Nullable Setting said(String path) {
+    private @Nullable Setting findOverride(String path) {
         String variable = variable(path);
         String text = environment.get(variable);
         return options.containsKey(path) ? options.get(path) : text == null ? null : new Setting(variable, text);
     }
 
-    private Object parse(Class<?> type, Object standard, Setting said, String path) {
-        Mark at = new Mark(said.by(), 0, 0);
+    private Object parse(Class<?> type, Object fallback, Setting given, String path) {
+        Mark at = new Mark(given.by(), 0, 0);
         if (type != List.class) {
-            return binder.scalar(type, standard, new Scalar(said.text(), at), path);
+            return binder.scalar(type, fallback, new Scalar(given.text(), at), path);
         }
         if (RecordLists.item(path) != null) {
-            return binder.refuse(standard, at, path, "this list can only be set in a file");
+            return binder.reject(fallback, at, path, "this list can only be set in a file");
         }
         Class<?> item = path.equals("agent.join") ? HostPort.class : String.class;
         int before = binder.problems().size();
-        List<Object> items = Arrays.stream(said.text().split(",", -1))
+        List<Object> items = Arrays.stream(given.text().split(",", -1))
                 .filter(part -> !part.isBlank())
                 .map(part -> binder.scalar(item, part, new Scalar(part.strip(), at), path))
                 .toList();
-        return binder.problems().size() > before ? standard : items;
+        return binder.problems().size() > before ? fallback : items;
     }
 }

@@ -1,10 +1,10 @@
 package io.murmur.config;
 
 /**
- * Services and members as names of DNS.
+ * The DNS interface for services and members.
  *
- * @param bind where questions are answered, host:port; empty for nowhere
- * @param ttl how long a resolver may keep an answer
+ * @param bind the host:port to serve queries on; empty to disable DNS
+ * @param ttl how long a resolver may cache a response
  */
 public record DnsConfig(String bind, ConfigDuration ttl) implements Config.Section {
     private static final ConfigDuration TTL_MAX = ConfigDuration.parse("1h");
@@ -15,10 +15,10 @@ public record DnsConfig(String bind, ConfigDuration ttl) implements Config.Secti
         if (!bind.isEmpty()) {
             HostPort.parse(bind);
         }
-        Check.that(ttl.nanos() <= TTL_MAX.nanos(), "ttl must be up to " + TTL_MAX);
+        Check.that(ttl.nanos() <= TTL_MAX.nanos(), "ttl must be at most " + TTL_MAX);
     }
 
-    /** Returns the same in whole seconds, as DNS has it. */
+    /** Returns the TTL in whole seconds, the unit of DNS. */
     public int ttlSeconds() {
         return (int) (ttl.nanos() / 1_000_000_000L);
     }

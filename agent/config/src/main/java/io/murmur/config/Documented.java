@@ -6,30 +6,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes the shipped {@code murmur.yaml} with other values. Every setting is still there with its explanation. */
+/** Renders the bundled {@code murmur.yaml}, including its comments, with some values replaced. */
 public final class Documented {
     private static final Pattern SECTION = Pattern.compile("(\\w+):");
-    private static final Pattern KNOB = Pattern.compile("  (\\w+): (.*)");
+    private static final Pattern SETTING = Pattern.compile("  (\\w+): (.*)");
 
     private Documented() {}
 
-    /** Returns the text with some settings changed. Lists have commas. */
+    /** Returns the file with the given values, which are keyed by setting path. Lists are comma-separated. */
     public static String with(Map<String, String> values) {
         StringBuilder text = new StringBuilder();
         String section = "";
         for (String line : ConfigReader.documented().lines().toList()) {
-            Matcher begins = SECTION.matcher(line);
-            Matcher knob = KNOB.matcher(line);
-            section = begins.matches() ? begins.group(1) : section;
-            String value = knob.matches() ? values.get(section + "." + knob.group(1)) : null;
-            text.append(value == null ? line : "  " + knob.group(1) + ": " + yaml(value, knob.group(2)))
+            Matcher header = SECTION.matcher(line);
+            Matcher setting = SETTING.matcher(line);
+            section = header.matches() ? header.group(1) : section;
+            String value = setting.matches() ? values.get(section + "." + setting.group(1)) : null;
+            text.append(value == null ? line : "  " + setting.group(1) + ": " + yaml(value, setting.group(2)))
                     .append('\n');
         }
         return text.toString();
     }
 
-    private static String yaml(String value, String before) {
-        return before.startsWith("[")
+    private static String yaml(String value, String original) {
+        return original.startsWith("[")
                 ? Arrays.stream(value.split(",", -1))
                         .map(String::strip)
                         .map(Documented::quoted)
@@ -37,7 +37,7 @@ public final class Documented {
                 : quoted(value);
     }
 
-    /** Quotes a value so that YAML reads any text as it is. */
+    /** Quotes a value so that YAML reads it verbatim. */
     private static String quoted(String value) {
         return "'" + value.replace("'", "''") + "'";
     }

@@ -2,7 +2,7 @@ package io.murmur.config;
 
 import io.murmur.protocol.gossip.GossipSettings;
 
-/** The settings of gossip; {@link GossipSettings} explains each. */
+/** The {@code gossip} section. See {@link GossipSettings} for the meaning of each setting. */
 public record GossipConfig(
         int fanout,
         ConfigDuration interval,

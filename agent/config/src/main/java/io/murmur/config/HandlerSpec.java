@@ -3,21 +3,21 @@ package io.murmur.config;
 import java.util.List;
 
 /**
- * A command that the agent runs when something happens.
+ * A command that the agent runs on an event.
  *
- * @param on what it waits for
- * @param name of the event or query; empty for events with any name
- * @param run the program and its arguments; no shell reads them
- * @param within how long the command may take
+ * @param on the kind of event
+ * @param name the name of the event or query; empty to match events of any name
+ * @param run the program and its arguments, which are not passed through a shell
+ * @param within the command's timeout
  */
 public record HandlerSpec(Occasion on, String name, List<String> run, ConfigDuration within) {
     private static final ConfigDuration WITHIN_MAX = ConfigDuration.parse("1h");
 
-    /** What holds where nothing is said. It is no handler yet. */
+    /** The defaults of a handler. Not a valid handler, since it has no command. */
     static final HandlerSpec NONE = new HandlerSpec(Occasion.EVENT, "", List.of(), ConfigDuration.parse("30s"));
 
     public HandlerSpec {
-        Check.that(on.named() || name.isEmpty(), "name is for on: event and on: query");
+        Check.that(on.named() || name.isEmpty(), "name applies only to on: event and on: query");
         Check.that(on != Occasion.QUERY || !name.isEmpty(), "on: query needs the name of the query");
         Check.that(
                 within.nanos() >= 1_000_000 && within.nanos() <= WITHIN_MAX.nanos(),

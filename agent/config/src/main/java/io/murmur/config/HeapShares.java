@@ -6,24 +6,24 @@ import java.lang.management.ManagementFactory;
 import java.util.Locale;
 
 /**
- * Divides the heap: the limits of the configuration, lowered to what the process has memory for. The rest of the heap is for
- * current work and for the garbage collector.
+ * The heap budget: the configured limits, reduced to fit the memory of this process. The rest of the heap is left for
+ * work in progress and for the garbage collector.
  *
- * @param heapBytes the largest size of the heap
- * @param entries for the replicated entries
- * @param home for the entries of scope agent
- * @param contentBytes for long values
- * @param historyBytes for each cache of the past: changes for watches, proofs, seals
+ * @param heapBytes the maximum heap size
+ * @param entries the limits for replicated entries
+ * @param home the limits for entries of scope agent
+ * @param contentBytes the budget for large values
+ * @param historyBytes the budget for each of the watch history, the proof cache and the signature cache
  */
 public record HeapShares(long heapBytes, Limits entries, Limits home, long contentBytes, long historyBytes) {
     private static final long MEBI = 1 << 20;
-    /** The memory of an agent without entries, as measured, with its telemetry. */
+    /** The measured footprint of an agent without entries, including telemetry. */
     private static final long AGENT_BYTES = 16 * MEBI;
 
-    /** The memory of a remembered seal. */
+    /** The footprint of one cached signature. */
     private static final long SEAL_BYTES = 256;
 
-    /** Divides the heap of this process. If the heap is larger than the machine or the container, their size counts. */
+    /** Budgets the heap of this process, capped at half the memory of the machine or container. */
     public static HeapShares of(Config config) {
         long heap = Runtime.getRuntime().maxMemory();
         return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
@@ -31,7 +31,7 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
                 : of(config, heap);
     }
 
-    /** Divides a heap of this size. Five eighths of it are for data that stays. */
+    /** Budgets a heap of the given size. Five eighths of it are for long-lived data. */
     static HeapShares of(Config config, long heapBytes) {
         long share = Math.max(2 * MEBI, heapBytes * 5 / 8 - AGENT_BYTES) / 8;
         long contents = Math.min(config.limits().contents().bytes(), 2 * share);
@@ -45,23 +45,23 @@ public record HeapShares(long heapBytes, Limits entries, Limits home, long conte
                 limits.keyBytesMax(), limits.valueBytesMax(), limits.entriesMax(), limits.stateBytesMax(), memoryBytes);
     }
 
-    /** Returns how many seals to remember, at most {@code wanted}. */
+    /** Returns the capacity of the signature cache, at most {@code wanted}. */
     public int seals(int wanted) {
         return (int) Math.min(wanted, historyBytes / SEAL_BYTES);
     }
 
-    /** Returns whether there is less memory than the configuration allows the agent to use. */
+    /** Returns whether the heap is too small for the configured limits. */
     public boolean isShort(Config config) {
         return entries.memoryBytesMax() < config.limits().state().bytes()
                 || contentBytes < config.limits().contents().bytes();
     }
 
-    /** Says for operators how much the agent can hold, and how to get more. */
+    /** Describes the agent's capacity and how to raise it, for the log. */
     @Override
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "a heap of %d MiB has room for %d MiB of entries and %d MiB of longer values; -Xmx in MURMUR_JAVA_OPTS gives more",
+                "a heap of %d MiB fits %d MiB of entries and %d MiB of large values; raise it with -Xmx in MURMUR_JAVA_OPTS",
                 heapBytes / MEBI,
                 Math.min(entries.memoryBytesMax(), entries.stateBytesMax()) / MEBI,
                 contentBytes / MEBI);

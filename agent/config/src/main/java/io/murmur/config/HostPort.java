@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /**
  * A host and a port.
  *
- * @param host a name or an address, without brackets
- * @param port 0 to 65,535; 0 lets the system choose one
+ * @param host a name or an IP address, without brackets
+ * @param port 0 to 65,535; 0 lets the operating system choose
  */
 public record HostPort(String host, int port) {
     private static final int PORT_MAX = 0xFFFF;
@@ -25,9 +25,9 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Reads {@code host:port}, {@code 10.0.0.1:7946} or {@code [::1]:7946}.
+     * Parses {@code host:port}, such as {@code 10.0.0.1:7946} or {@code [::1]:7946}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static HostPort parse(String text) {
         String stripped = text.strip();
@@ -46,24 +46,24 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Reads the same, or a host without a port ({@code 10.0.0.1}, {@code 2001:db8::5}, {@code [2001:db8::5]}). The port is then
-     * {@code standardPort}, also in place of a port of 0.
+     * Parses a host with an optional port, such as {@code 10.0.0.1}, {@code 2001:db8::5} or {@code [2001:db8::5]:7946}.
+     * Uses {@code defaultPort} if the port is absent or 0.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the text is malformed
      */
-    public static HostPort parse(String text, int standardPort) {
+    public static HostPort parse(String text, int defaultPort) {
         String stripped = text.strip();
         boolean bracketed = stripped.startsWith("[");
         boolean single = stripped.indexOf(':') == stripped.lastIndexOf(':');
         if (bracketed ? !stripped.endsWith("]") : single && stripped.indexOf(':') >= 0) {
-            HostPort place = parse(stripped);
-            return place.port == 0 ? new HostPort(place.host, standardPort) : place;
+            HostPort parsed = parse(stripped);
+            return parsed.port == 0 ? new HostPort(parsed.host, defaultPort) : parsed;
         }
         String host = bracketed ? stripped.substring(1, stripped.length() - 1) : stripped;
         if (host.indexOf(':') >= 0 && !isIpv6(host)) {
             throw new IllegalArgumentException("neither host:port nor an IPv6 address: " + text);
         }
-        return new HostPort(host, standardPort);
+        return new HostPort(host, defaultPort);
     }
 
     private static boolean isIpv6(String host) {
@@ -75,19 +75,19 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Returns whether this is an IPv6 address that needs the name of a network interface (fe80::/10, RFC 4007). Agents cannot
-     * pass such an address on.
+     * Returns whether the host is a link-local IPv6 address (fe80::/10). Such an address is only meaningful with an
+     * interface name (RFC 4007), so agents cannot gossip it.
      */
     public boolean needsZone() {
         return LINK_LOCAL.matcher(host).matches();
     }
 
-    /** Asks the system's resolver for the address. */
+    /** Resolves the host with the system resolver. */
     public InetSocketAddress resolve() throws UnknownHostException {
         return new InetSocketAddress(InetAddress.getByName(host), port);
     }
 
-    /** Returns all addresses, because a name may stand for many agents. */
+    /** Resolves all addresses of the host, since one name may refer to many agents. */
     public List<InetSocketAddress> resolveAll() throws UnknownHostException {
         return Arrays.stream(InetAddress.getAllByName(host))
                 .map(address -> new InetSocketAddress(address, port))

@@ -2,11 +2,11 @@ package io.murmur.config;
 
 import java.net.InetAddress;
 
-/** Tells addresses from names, without asking any resolver. */
+/** Distinguishes IP addresses from host names without a DNS lookup. */
 public final class IpLiteral {
     private IpLiteral() {}
 
-    /** Returns whether a text is an IP address, without brackets. */
+    /** Returns whether the text is an IP address without brackets. */
     public static boolean isOne(String text) {
         try {
             return InetAddress.ofLiteral(text) != null && text.indexOf('%') < 0 && text.matches(".*[:.].*");

@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The ledger: keys that never differ between agents.
+ * The ledger, which stores strongly consistent keys in Raft groups.
  *
- * @param bind where other agents of the ledger connect, host:port; empty at an agent without the ledger
- * @param advertise the same as others reach it; empty for the bound address or, with a wildcard, that of the agent
- * @param founders the names of the agents that found the ledger together
- * @param shards how many Raft groups share the keys
- * @param replicas how many agents hold each shard
- * @param shardSize how much one shard may hold
- * @param durable whether a write is on the disks of a quorum before it is answered
- * @param electionTimeout the least silence after which a follower stands for election
- * @param deadline how long a request is tried
- * @param replaceAfter how long a member may be gone before another agent takes its place
- * @param snapshotEntries the most entries of a log between two snapshots
- * @param machines jars with state machines
+ * @param bind the host:port that other ledger agents connect to; empty to disable the ledger on this agent
+ * @param advertise the address that they use; empty for the bound address or, if that is a wildcard, the agent's
+ * @param founders the names of the agents that found (bootstrap) the ledger
+ * @param shards the number of Raft groups that share the keys
+ * @param replicas the number of agents that store each shard
+ * @param shardSize the capacity of one shard
+ * @param durable whether a write is acknowledged only after a quorum has it on disk
+ * @param electionTimeout the minimum time without a heartbeat before a follower starts an election
+ * @param deadline how long a request is retried
+ * @param replaceAfter how long a member may be absent before another agent replaces it
+ * @param snapshotEntries the maximum number of log entries between snapshots
+ * @param machines jars that contain state machines
  */
 public record LedgerConfig(
         String bind,

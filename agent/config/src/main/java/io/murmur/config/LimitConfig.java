@@ -3,13 +3,13 @@ package io.murmur.config;
 import io.murmur.protocol.state.Limits;
 
 /**
- * The limits of what the agent holds; see {@link Limits}.
+ * Limits on what the agent stores; see {@link Limits}.
  *
- * @param key the longest key
- * @param value the longest inline value
- * @param entries the most entries, tombstones included
- * @param state the most bytes of all entries
- * @param contents the most bytes of values by reference
+ * @param key the maximum size of a key
+ * @param value the maximum size of an inline value
+ * @param entries the maximum number of entries, including tombstones
+ * @param state the maximum total size of all entries
+ * @param contents the maximum total size of large values, which entries refer to by hash
  */
 public record LimitConfig(Size key, Size value, int entries, Size state, Size contents) implements Config.Section {
     static final LimitConfig DEFAULT = new LimitConfig(

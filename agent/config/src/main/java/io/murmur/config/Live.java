@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a setting that a running agent takes when it reads its configuration again. Every other setting needs a restart. */
+/** Marks a setting that a running agent applies on reload. All other settings require a restart. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 @interface Live {}

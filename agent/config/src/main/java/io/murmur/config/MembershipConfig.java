@@ -2,7 +2,7 @@ package io.murmur.config;
 
 import io.murmur.protocol.membership.MembershipSettings;
 
-/** The settings of membership; {@link MembershipSettings} explains each. */
+/** The {@code membership} section. See {@link MembershipSettings} for the meaning of each setting. */
 public record MembershipConfig(
         ConfigDuration probeInterval,
         ConfigDuration probeTimeout,
@@ -22,7 +22,7 @@ public record MembershipConfig(
     public MembershipConfig {
         Check.that(
                 probeTimeout.nanos() >= 1_000_000 && 2 * probeTimeout.nanos() <= probeInterval.nanos(),
-                "probeTimeout must be at least 1ms, and twice it must fit probeInterval");
+                "probeTimeout must be at least 1ms, and at most half of probeInterval");
         Check.that(suspicionScale > 0, "suspicionScale must be above 0");
         Check.that(suspicionFactorMax >= 1, "suspicionFactorMax must be at least 1");
         Check.that(membersMax >= 1, "membersMax must be at least 1");

@@ -1,6 +1,6 @@
 package io.murmur.config;
 
-/** What a handler may wait for. */
+/** The kinds of event that trigger a handler. */
 public enum Occasion {
     MEMBER_JOINED,
     MEMBER_RETURNED,
@@ -13,12 +13,12 @@ public enum Occasion {
     EVENT,
     QUERY;
 
-    /** Returns its name in a configuration. */
+    /** Returns the name used in the configuration. */
     public String word() {
         return Scalars.name(this);
     }
 
-    /** Returns whether an application names what happens. */
+    /** Returns whether events of this kind have an application-defined name. */
     public boolean named() {
         return this == EVENT || this == QUERY;
     }

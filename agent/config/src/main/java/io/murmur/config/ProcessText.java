@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks the arguments and variables of this process. The JVM decodes them by the locale and silently replaces what it cannot
- * decode, which would turn a key or the name of a lock into another one.
+ * Detects arguments and environment variables that the JVM could not decode. The JVM silently replaces bytes that are
+ * invalid in the locale's encoding, which would corrupt a key or a lock name.
  */
 public final class ProcessText {
     private static final char REPLACEMENT = '\uFFFD';
 
     private ProcessText() {}
 
-    /** Returns a message about the first argument or {@code MURMUR_} variable that did not decode. */
+    /** Returns an error message for the first argument or {@code MURMUR_} variable that failed to decode. */
     public static Optional<String> undecoded(String[] arguments, Map<String, String> environment) {
         for (int i = 0; i < arguments.length; i++) {
             if (isDamaged(arguments[i], "/proc/self/cmdline")) {
@@ -32,7 +32,7 @@ public final class ProcessText {
         return Optional.empty();
     }
 
-    /** A user may also type the replacement character itself. Linux keeps the original bytes, which show the difference. */
+    /** The replacement character may be intentional. Linux exposes the original bytes, which settle the question. */
     private static boolean isDamaged(String text, String original) {
         if (text.indexOf(REPLACEMENT) < 0) {
             return false;
@@ -46,10 +46,10 @@ public final class ProcessText {
         }
     }
 
-    private static String message(String place) {
+    private static String message(String subject) {
         String encoding = System.getProperty("native.encoding", "");
         return encoding.equals("UTF-8")
-                ? place + " is not valid UTF-8"
-                : place + " is not valid in the locale's encoding, " + encoding + "; set LC_ALL to a UTF-8 locale";
+                ? subject + " is not valid UTF-8"
+                : subject + " is not valid in the locale's encoding, " + encoding + "; set LC_ALL to a UTF-8 locale";
     }
 }

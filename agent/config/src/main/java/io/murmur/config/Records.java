@@ -5,7 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 
-/** Reads the components of records, and makes records with other ones. */
+/** Reflective access to record components and canonical constructors. */
 final class Records {
     private Records() {}
 
@@ -13,11 +13,11 @@ final class Records {
         try {
             return component.getAccessor().invoke(record);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("components of public records can be read", e);
+            throw new IllegalStateException("cannot read " + component, e);
         }
     }
 
-    /** Returns a record with {@code other} in place of the component that has its type. */
+    /** Returns a copy in which {@code other} replaces the component of its type. */
     static <R extends Record> R with(R like, Object other) {
         Object[] values = Arrays.stream(like.getClass().getRecordComponents())
                 .map(component -> component.getType() == other.getClass() ? other : get(component, like))
@@ -29,7 +29,11 @@ final class Records {
         }
     }
 
-    /** @throws InvocationTargetException if the record refuses the values */
+    /**
+     * Constructs a record of the same type as {@code like}.
+     *
+     * @throws InvocationTargetException if the constructor rejects the values
+     */
     static <R extends Record> R with(R like, Object[] values) throws InvocationTargetException {
         Class<?>[] types = Arrays.stream(like.getClass().getRecordComponents())
                 .map(RecordComponent::getType)
@@ -39,7 +43,7 @@ final class Records {
             Constructor<R> constructor = (Constructor<R>) like.getClass().getDeclaredConstructor(types);
             return constructor.newInstance(values);
         } catch (NoSuchMethodException | InstantiationException | IllegalAccessException e) {
-            throw new IllegalStateException("public records can be made", e);
+            throw new IllegalStateException("cannot construct " + like.getClass(), e);
         }
     }
 }

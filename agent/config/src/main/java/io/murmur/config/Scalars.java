@@ -16,7 +16,7 @@ final class Scalars {
                         .contains(type);
     }
 
-    /** @throws IllegalArgumentException unless the text is one of that type */
+    /** Throws {@link IllegalArgumentException} if the text is not a valid value of the type. */
     static Object parse(Class<?> type, String text) {
         if (type == int.class) {
             return Integer.parseInt(text.replace("_", "").replaceFirst("\\.0+$", ""));
@@ -61,14 +61,14 @@ final class Scalars {
                 .orElseThrow(() -> new IllegalArgumentException("no such choice: " + text));
     }
 
-    /** Returns the text of a value in YAML. */
+    /** Formats a value as it is written in YAML. */
     static String name(Object value) {
         return value instanceof Enum<?> constant
                 ? constant.name().toLowerCase(Locale.ROOT).replace('_', '-')
                 : String.valueOf(value);
     }
 
-    /** Describes the texts that are allowed, for the message about a wrong one. */
+    /** Describes the valid values of a type, for error messages. */
     static String expected(Class<?> type) {
         if (type.isEnum()) {
             return Arrays.stream(type.getEnumConstants()).map(Scalars::name).collect(Collectors.joining(" or "));
@@ -81,7 +81,7 @@ final class Scalars {
             case "Size" -> "a size such as 1200B, 16KiB or 4MiB";
             case "HostPort" -> "host:port";
             case "Tags" -> "tags such as role=worker,rack=r7";
-            default -> "a text";
+            default -> "text";
         };
     }
 }

@@ -5,27 +5,27 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The services beside the agent.
+ * The services that run next to the agent.
  *
- * @param register what the agent tells the swarm
- * @param reach the hosts beside this machine that checks may reach, if they come through the API
- * @param metrics whether the swarm lists where this agent serves metrics for Prometheus
+ * @param register the services that the agent publishes
+ * @param reach the remote hosts that checks registered through the API may connect to
+ * @param metrics whether to publish this agent's Prometheus endpoint for service discovery
  */
 public record ServiceConfig(
         @Live List<ServiceSpec> register, @Live List<String> reach, boolean metrics) implements Config.Section {
-    /** The most services of one agent. */
+    /** The maximum number of services per agent. */
     public static final int SERVICES_MAX = 64;
 
     static final ServiceConfig DEFAULT = new ServiceConfig(List.of(), List.of(), false);
 
     public ServiceConfig {
-        Check.that(register.size() <= SERVICES_MAX, "register has up to " + SERVICES_MAX + " services");
+        Check.that(register.size() <= SERVICES_MAX, "register can have at most " + SERVICES_MAX + " services");
         Set<String> labels = new HashSet<>();
         for (ServiceSpec service : register) {
             service.requireWhole();
             Check.that(
                     labels.add(service.label()),
-                    "register has the service " + service.label() + " twice: give each an id of its own");
+                    "register has the service " + service.label() + " twice: give each its own id");
         }
     }
 }

@@ -5,23 +5,21 @@ import io.murmur.config.text.YamlReader;
 import java.util.regex.Pattern;
 
 /**
- * A service as its agent's operator or its application describes it.
+ * A service definition, from the configuration or the API.
  *
- * @param name by which others find it, as a label of DNS
- * @param id tells it from others with that name at the same agent; the name itself if empty
- * @param address where it is; that of the agent if empty
- * @param port where it listens
- * @param tags what else is said of it
- * @param check how the agent learns whether it is healthy
+ * @param name a DNS label by which clients find the service
+ * @param id distinguishes instances with the same name on one agent; empty to use the name
+ * @param address its IP address; empty to use the agent's
+ * @param check its health check
  */
 public record ServiceSpec(String name, String id, String address, int port, Tags tags, CheckSpec check) {
-    /** The most bytes of the tags of a service. */
+    /** The maximum size of a service's tags. */
     private static final int TAG_BYTES_MAX = 512;
 
     private static final int PORT_MAX = 0xFFFF;
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
-    /** What holds where nothing is said. It is no service yet. */
+    /** The defaults of a service. Not a valid service, since it has no name or port. */
     public static final ServiceSpec NONE = new ServiceSpec("", "", "", 0, Tags.NONE, CheckSpec.NONE);
 
     public ServiceSpec {
@@ -33,38 +31,38 @@ public record ServiceSpec(String name, String id, String address, int port, Tags
                 "id must be 1 to 63 lower-case letters, digits and dashes: \"" + id + "\"");
         Check.that(port >= 0 && port <= PORT_MAX, "port must be 1 to " + PORT_MAX);
         Check.that(address.isEmpty() || IpLiteral.isOne(address), "address must be an IP address: \"" + address + "\"");
-        Check.that(tags.toString().length() <= TAG_BYTES_MAX, "tags have up to " + TAG_BYTES_MAX + " characters");
+        Check.that(tags.toString().length() <= TAG_BYTES_MAX, "tags can have at most " + TAG_BYTES_MAX + " characters");
     }
 
     /**
-     * Reads what an application says of a service: an object of JSON with the same names as in a configuration, but for its name.
+     * Parses a registration: a JSON object with the same keys as in the configuration, in which the name is optional.
      *
-     * @throws ConfigException with all that is wrong
+     * @throws ConfigException with all problems found
      */
     public static ServiceSpec read(String name, String text) throws ConfigException {
         Binder binder = new Binder();
-        ServiceSpec said = binder.bind(NONE, new YamlReader("the body").readJson(text), "");
+        ServiceSpec parsed = binder.bind(NONE, new YamlReader("the body").readJson(text), "");
         if (!binder.problems().isEmpty()) {
             throw new ConfigException(binder.problems());
         }
-        Check.that(said.name.isEmpty() || said.name.equals(name), "the name is in the path already");
-        ServiceSpec whole = new ServiceSpec(name, said.id, said.address, said.port, said.tags, said.check);
-        whole.requireWhole();
-        return whole;
+        Check.that(parsed.name.isEmpty() || parsed.name.equals(name), "the name in the body differs from the name in the path");
+        ServiceSpec named = new ServiceSpec(name, parsed.id, parsed.address, parsed.port, parsed.tags, parsed.check);
+        named.requireWhole();
+        return named;
     }
 
-    /** Throws if something is missing that only the operator knows. */
+    /** Throws {@link IllegalArgumentException} if the name or the port is missing. */
     public void requireWhole() {
         Check.that(!name.isEmpty(), "a service needs a name");
         Check.that(port > 0, "the service " + name + " needs a port");
     }
 
-    /** Returns the id, or the name where there is none. */
+    /** Returns the id, which defaults to the name. */
     public String ownId() {
         return id.isEmpty() ? name : id;
     }
 
-    /** Returns what tells the service from others of the same agent. */
+    /** Returns the label that is unique among the agent's services: {@code name} or {@code name/id}. */
     public String label() {
         return id.isEmpty() || id.equals(name) ? name : name + "/" + id;
     }

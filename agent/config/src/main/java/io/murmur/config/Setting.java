@@ -1,9 +1,9 @@
 package io.murmur.config;
 
 /**
- * The value of a setting that comes from outside the file.
+ * A value that overrides a setting of the file.
  *
- * @param by its source, for messages: an option such as {@code --join}, or a variable
- * @param text as it was written
+ * @param by its origin, for error messages: an option such as {@code --join}, or an environment variable
+ * @param text the unparsed value
  */
 public record Setting(String by, String text) {}

@@ -4,25 +4,21 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * An amount of memory.
- *
- * @param bytes at least 0
- */
+/** A non-negative number of bytes, written as in the configuration. */
 public record Size(long bytes) {
     private static final Pattern TEXT = Pattern.compile("(\\d{1,12})\\s*(B|KiB|MiB|GiB|)", Pattern.CASE_INSENSITIVE);
     private static final long KIB = 1_024;
 
     public Size {
         if (bytes < 0) {
-            throw new IllegalArgumentException("a size of " + bytes + " bytes");
+            throw new IllegalArgumentException("negative size: " + bytes + " bytes");
         }
     }
 
     /**
-     * Reads {@code 1200}, {@code 1200B}, {@code 16KiB}, {@code 4MiB} or {@code 1GiB}.
+     * Parses {@code 1200}, {@code 1200B}, {@code 16KiB}, {@code 4MiB} or {@code 1GiB}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static Size parse(String text) {
         Matcher matcher = TEXT.matcher(text.strip());
@@ -38,12 +34,12 @@ public record Size(long bytes) {
         return new Size(Math.multiplyExact(Long.parseLong(matcher.group(1)), unit));
     }
 
-    /** Returns the size as an int. Throws an {@link ArithmeticException} if it is too large. */
+    /** Returns the size as an int, or throws {@link ArithmeticException} on overflow. */
     public int intBytes() {
         return Math.toIntExact(bytes);
     }
 
-    /** Returns a text for {@link #parse}, in the largest unit that divides the size. */
+    /** Formats the size for {@link #parse}, in the largest unit that divides it. */
     @Override
     public String toString() {
         if (bytes == 0 || bytes % KIB != 0) {

@@ -1,11 +1,11 @@
 package io.murmur.config;
 
-/** Which of the operating system's interfaces carries the datagrams. */
+/** The socket implementation of the UDP transport. */
 public enum Sockets {
     /** Epoll if its native library loads, otherwise the JDK's sockets. */
     AUTO,
     /** The JDK's sockets. */
     NIO,
-    /** Linux's epoll through Netty's native library, with many datagrams received per system call. */
+    /** Linux epoll through Netty's native library, which receives many datagrams per system call. */
     EPOLL
 }

@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What an operator says of an agent or a service, such as {@code role=worker,rack=r7}.
+ * Metadata of an agent or a service, such as {@code role=worker,rack=r7}.
  *
- * @param values by name; together up to {@value #BYTES_MAX} bytes
+ * @param values keyed by name; at most {@value #BYTES_MAX} bytes in total
  */
 public record Tags(SortedMap<String, String> values) {
-    /** The most bytes of all names and values, each pair with two more. */
+    /** The maximum total size of all names and values, counting two extra bytes per tag. */
     public static final int BYTES_MAX = 1_024;
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_./-]{0,62}");
@@ -28,14 +28,14 @@ public record Tags(SortedMap<String, String> values) {
         for (Map.Entry<String, String> tag : values.entrySet()) {
             Check.that(
                     NAME.matcher(tag.getKey()).matches(),
-                    "the name of a tag has up to 63 letters, digits, dots, dashes, slashes and underscores: \""
+                    "the name of a tag must be 1 to 63 letters, digits, dots, dashes, slashes and underscores: \""
                             + tag.getKey() + "\"");
             Check.that(
                     tag.getValue().indexOf(',') < 0 && tag.getValue().chars().noneMatch(Character::isISOControl),
-                    "the value of a tag has no commas and no control characters: " + tag.getKey());
+                    "the value of a tag cannot contain commas or control characters: " + tag.getKey());
             bytes += 2 + (tag.getKey() + tag.getValue()).getBytes(StandardCharsets.UTF_8).length;
         }
-        Check.that(bytes <= BYTES_MAX, "tags have up to " + BYTES_MAX + " bytes together, not " + bytes);
+        Check.that(bytes <= BYTES_MAX, "tags can have at most " + BYTES_MAX + " bytes in total, not " + bytes);
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
     }
 
@@ -44,30 +44,30 @@ public record Tags(SortedMap<String, String> values) {
     }
 
     /**
-     * Reads what {@link #toString} writes.
+     * Parses the format of {@link #toString}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static Tags parse(String text) {
         SortedMap<String, String> values = new TreeMap<>();
         Arrays.stream(text.split(",", -1)).filter(tag -> !tag.isBlank()).forEach(tag -> {
             int equals = tag.indexOf('=');
-            Check.that(equals > 0, "a tag has the form name=value: \"" + tag + "\"");
+            Check.that(equals > 0, "a tag must have the form name=value: \"" + tag + "\"");
             String name = tag.substring(0, equals).strip();
             Check.that(
-                    values.put(name, tag.substring(equals + 1).strip()) == null, "the tag " + name + " is there twice");
+                    values.put(name, tag.substring(equals + 1).strip()) == null, "the tag " + name + " appears twice");
         });
         return new Tags(values);
     }
 
-    /** Returns these tags with another value of one of them. */
+    /** Returns a copy with one tag added or replaced. */
     public Tags with(String name, String value) {
         SortedMap<String, String> changed = new TreeMap<>(values);
         changed.put(name, value);
         return new Tags(changed);
     }
 
-    /** Returns these tags without one of them. */
+    /** Returns a copy with one tag removed. */
     public Tags without(String name) {
         SortedMap<String, String> changed = new TreeMap<>(values);
         changed.remove(name);

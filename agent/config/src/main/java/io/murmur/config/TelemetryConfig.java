@@ -5,17 +5,18 @@ import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.FollowSettings;
 
 /**
- * Where signals go, which metrics are among them, and what becomes a span.
+ * Telemetry export and sampling.
  *
- * @param endpoint where to send signals by OTLP over HTTP; empty for nowhere
- * @param interval between two exports of metrics
- * @param prometheus where to serve metrics for Prometheus, host:port; empty for nowhere
- * @param configuration a file of OpenTelemetry's declarative configuration, instead of endpoint and prometheus; empty for none
- * @param metrics the set of metrics that is told
- * @param spanShare the share of operations that become spans, 0 to 1
- * @param followShare the share of traces that began elsewhere to continue, 0 to 1
- * @param followsPerSecond how many of them in a second
- * @param followHops how many agents, one after another, may continue the trace of a write of this agent's application
+ * @param endpoint the OTLP/HTTP endpoint; empty for none
+ * @param interval the interval between metric exports
+ * @param prometheus the host:port of the Prometheus endpoint; empty for none
+ * @param configuration an OpenTelemetry declarative configuration file, which replaces {@code endpoint} and
+ *     {@code prometheus}; empty for none
+ * @param metrics the set of metrics to export
+ * @param spanShare the fraction of operations sampled as spans, 0 to 1
+ * @param followShare the fraction of incoming traces to continue, 0 to 1
+ * @param followsPerSecond the maximum number of traces continued per second
+ * @param followHops the maximum number of hops over which agents continue the trace of a local write
  */
 public record TelemetryConfig(
         String endpoint,
@@ -44,13 +45,13 @@ public record TelemetryConfig(
                 "followHops must be 1 to " + CreationContext.BUDGET_MAX);
         Check.that(
                 configuration.isEmpty() || (endpoint.isEmpty() && prometheus.isEmpty()),
-                "configuration says where signals go: endpoint and prometheus must be empty beside it");
+                "configuration defines the exporters, so endpoint and prometheus must be empty");
         if (!prometheus.isEmpty()) {
             HostPort.parse(prometheus);
         }
     }
 
-    /** One that tells the basic metrics. */
+    /** Creates a section that exports the basic metrics. */
     public TelemetryConfig(
             String endpoint,
             ConfigDuration interval,
@@ -72,7 +73,7 @@ public record TelemetryConfig(
                 followHops);
     }
 
-    /** The same that tells another set of metrics. */
+    /** Returns a copy that exports another set of metrics. */
     public TelemetryConfig with(MetricSet set) {
         return new TelemetryConfig(
                 endpoint,
@@ -86,17 +87,17 @@ public record TelemetryConfig(
                 followHops);
     }
 
-    /** Whether anybody is told anything. */
+    /** Returns whether any exporter is configured. */
     public boolean told() {
         return !endpoint.isEmpty() || !prometheus.isEmpty() || !configuration.isEmpty();
     }
 
-    /** Whether spans go anywhere: whoever reads metrics takes none. */
+    /** Returns whether spans are exported. A Prometheus endpoint serves only metrics. */
     public boolean traces() {
         return !endpoint.isEmpty() || !configuration.isEmpty();
     }
 
-    /** How traces that began elsewhere are continued. */
+    /** Returns the settings for continuing incoming traces. */
     public FollowSettings following() {
         return traces() ? new FollowSettings(followShare, followsPerSecond, followHops) : FollowSettings.NONE;
     }

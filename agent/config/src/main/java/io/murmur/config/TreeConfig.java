@@ -8,10 +8,10 @@ import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 
 /**
- * The settings of the tree of groups; {@link FormationSettings}, {@link ElectionSettings} and {@link SpreadSettings} explain
- * each. All others keep the values for a local network.
+ * The {@code tree} section. See {@link FormationSettings}, {@link ElectionSettings} and {@link SpreadSettings} for the
+ * meaning of each setting. Kernel settings that are not exposed here keep their LAN defaults.
  *
- * @param priority this agent's priority in elections; the other settings should be equal on all agents
+ * @param priority this agent's priority in elections; all other settings should be the same on all agents
  */
 public record TreeConfig(
         int groupMax,
@@ -35,13 +35,13 @@ public record TreeConfig(
         implements Config.Section {
     static final TreeConfig DEFAULT = of(HierarchySettings.lan());
 
-    /** Checks each setting here, so that the message has its name. The kernel checks how they fit together. */
+    /** Validates each setting here, so that errors name it. The kernel validates how they relate. */
     public TreeConfig {
         Check.that(groupMax >= 4 && groupMax <= Ids.MAX, "groupMax must be 4 to " + Ids.MAX);
         Check.that(groupMin >= 0 && groupMin <= groupMax / 2, "groupMin must be 0 to half of groupMax");
         Check.that(
                 report.nanos() >= 1_000_000 && vanished.nanos() >= report.nanos() && orphan.nanos() >= report.nanos(),
-                "report must be at least 1ms, vanished and orphan not below it");
+                "report must be at least 1ms, and vanished and orphan at least as long as report");
         Check.that(forget.nanos() >= vanished.nanos(), "forget must not be below vanished");
         Check.that(
                 priority >= 0 && priority <= ElectionMessage.PRIORITY_MAX,
@@ -74,7 +74,7 @@ public record TreeConfig(
                 new ConfigDuration(s.spread().resendNanos()));
     }
 
-    /** Returns the kernel's settings for an agent with this gossip interval. */
+    /** Returns the kernel's settings for the given gossip interval. */
     HierarchySettings settings(ConfigDuration interval) {
         FormationSettings formation = FormationSettings.lan();
         return new HierarchySettings(

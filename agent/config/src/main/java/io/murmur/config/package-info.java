@@ -1,7 +1,7 @@
 /**
- * The configuration. {@link io.murmur.config.Config} and the records of its sections hold all settings.
- * {@link io.murmur.config.ConfigReader} reads them from YAML, the environment and options. It is strict, and reports
- * each problem with its line.
+ * An agent's settings and their reader. {@link io.murmur.config.Config} has a record for each section.
+ * {@link io.murmur.config.ConfigReader} fills them from YAML, the environment and options, rejects unknown keys, and
+ * reports each problem with its line.
  */
 @NullMarked
 package io.murmur.config;

@@ -8,28 +8,28 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Makes the part of {@code docs/reference/configuration.md} that says what each value of {@code telemetry.metrics} holds. */
+/** Generates the part of {@code docs/reference/configuration.md} that lists the basic metrics. */
 final class BasicMetrics {
-    private static final String BEGINNING = """
+    private static final String HEADER = """
 
-            ### What `telemetry.metrics` holds
-            `all` holds every metric of [telemetry](telemetry.md). `basic` holds these, and counts together what differs in other attributes:
+            ### Metric sets
+            `all` exports every metric in [telemetry](telemetry.md). `basic` exports the following metrics, aggregated over all attributes that are not listed:
 
-            | metric | attributes | what it is |
+            | metric | attributes | description |
             |---|---|---|
             """;
 
-    /** Metrics of OpenTelemetry's own conventions, which the registry only imports. */
+    /** Metrics from OpenTelemetry's semantic conventions, which the registry only imports. */
     private static final String IMPORTED = """
-            | `http.server.request.duration` | `error.type` | Duration of HTTP server requests: their number and their sum. |
-            | `jvm.memory.limit`, `jvm.memory.used_after_last_gc` | `jvm.memory.pool.name`, `jvm.memory.type` | The part of the heap in which objects stay. |
+            | `http.server.request.duration` | `error.type` | Duration of HTTP server requests, as a count and a sum. |
+            | `jvm.memory.limit`, `jvm.memory.used_after_last_gc` | `jvm.memory.pool.name`, `jvm.memory.type` | The heap pool for long-lived objects. |
             | `otel.sdk.processor.log.processed`, `otel.sdk.processor.span.processed` | `error.type` | Log records and spans that were sent or dropped. |
             """;
 
     private BasicMetrics() {}
 
     static String text() {
-        return BEGINNING
+        return HEADER
                 + MurmurSchema.SCHEMA.metrics().stream()
                         .filter(metric -> MurmurMetrics.BASIC.containsKey(metric.name()))
                         .map(BasicMetrics::row)

@@ -13,7 +13,7 @@ class ConfigChangeTest {
     }
 
     @Test
-    void onlySettingsThatMayChangeAreTaken() throws ConfigException {
+    void reloadAppliesOnlyLiveSettings() throws ConfigException {
         Config running = read("agent: {name: ada}");
         ConfigChange change = ConfigChange.of(running, read("""
                 agent: {name: eve, join: ["127.0.0.1:1"]}

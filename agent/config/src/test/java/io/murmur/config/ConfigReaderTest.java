@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 
 class ConfigReaderTest {
     @Test
-    void shippedFileSetsEveryKnobToItsDefault() throws ConfigException {
+    void theTemplateSetsEverySettingToItsDefault() throws ConfigException {
         assertEquals(Config.DEFAULT, read(ConfigReader.documented()));
     }
 
     @Test
-    void shippedFileNamesEveryKnobThatExistsWithACommentAbove() {
-        List<String> knobs = new ArrayList<>();
-        ConfigReader.paths(Config.DEFAULT, "", knobs);
+    void theTemplateDocumentsEverySetting() {
+        List<String> settings = new ArrayList<>();
+        ConfigReader.paths(Config.DEFAULT, "", settings);
         List<String> documented = new ArrayList<>();
         String section = "";
         boolean comment = false;
@@ -30,15 +30,15 @@ class ConfigReaderTest {
                 section = line.replace(":", "");
             } else if (line.matches("  \\w+: .*")) {
                 documented.add(section + "." + line.strip().replaceAll(":.*", ""));
-                assertTrue(comment || line.contains("sendBuffer"), "a comment stands above: " + line);
+                assertTrue(comment, "no comment above: " + line);
             }
             comment = line.strip().startsWith("#");
         }
-        assertEquals(knobs, documented);
+        assertEquals(settings, documented);
     }
 
     @Test
-    void inATreeAnAgentSendsNoMoreThanTheTreesBounds() throws ConfigException {
+    void aTreeUsesItsOwnSendLimit() throws ConfigException {
         Allowance flat = read("transport:\n  datagramsMax: 900\n").settings().allowance();
         assertEquals(900, flat.datagramsMax());
         assertEquals(900, flat.payloadsMax());
@@ -57,13 +57,13 @@ class ConfigReaderTest {
     }
 
     @Test
-    void aMisspeltKeyIsToldWithItsPlaceAndTheNearestKnownOne() {
+    void reportsAMisspeltKeyWithItsPositionAndASuggestion() {
         assertEquals(
                 "test.yaml:2:3: gossip.fanot: unknown, did you mean \"fanout\"?", problem("gossip:\n  fanot: 3\n"));
     }
 
     @Test
-    void aWrongValueIsToldWithItsPlaceAndWhatWasExpected() {
+    void reportsAnInvalidValueWithItsPositionAndTheExpectedType() {
         assertEquals(
                 "test.yaml:2:13: gossip.interval: expected a duration such as 200ms, 5s or 1h, found \"soon\"",
                 problem("gossip:\n  interval: soon\n"));
@@ -79,7 +79,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void aValueOutOfRangeIsToldByItsSection() {
+    void reportsAValueOutOfRangeAtItsSection() {
         String problem = problem("gossip:\n  fanout: 99\n");
         assertTrue(problem.startsWith("test.yaml:2:3: gossip: fanout must be 0 to"), problem);
         String host = problem("api:\n  hosts: [\"murmur.internal:7947\"]\n");
@@ -89,15 +89,15 @@ class ConfigReaderTest {
     }
 
     @Test
-    void addressesThatMeanSomethingElseOnEveryMachineAreRefused() {
-        for (String knob : List.of("bind: '[fe80::1]:7946'", "advertise: fe80::1%eth0", "join: ['[FEBF::1%2]:7946']")) {
-            String problem = problem("agent:\n  " + knob + "\n");
+    void rejectsLinkLocalAddresses() {
+        for (String setting : List.of("bind: '[fe80::1]:7946'", "advertise: fe80::1%eth0", "join: ['[FEBF::1%2]:7946']")) {
+            String problem = problem("agent:\n  " + setting + "\n");
             assertTrue(problem.contains("link-local"), problem);
         }
     }
 
     @Test
-    void aRetentionInWhichACutMayGoUnnoticedIsRefused() {
+    void rejectsATombstoneRetentionShorterThanPartitionDetection() {
         String slow = problem(
                 "swarm:\n  topology: hierarchical\ngossip:\n  tombstone: 40s\ntree:\n  vanished: 1m\n  orphan: 1m\n");
         assertTrue(slow.contains("gossip.tombstone must be at least 83800ms"), slow);
@@ -106,7 +106,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void aTreeIsConfiguredByNameAndItsSettingsReachTheKernel() throws ConfigException {
+    void treeSettingsReachTheKernel() throws ConfigException {
         Config config = read("""
                 swarm:
                   topology: hierarchical
@@ -129,7 +129,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void aTreeThatCannotBeIsRefusedAndSaysWhy() {
+    void rejectsInvalidTreeSettingsWithTheReason() {
         assertEquals(
                 "test.yaml:2:13: swarm.topology: expected flat or hierarchical, found \"round\"",
                 problem("swarm:\n  topology: round\n"));
@@ -140,14 +140,14 @@ class ConfigReaderTest {
     }
 
     @Test
-    void allProblemsAreToldAtOnce() {
+    void reportsAllProblemsAtOnce() {
         ConfigException all = assertThrows(
                 ConfigException.class, () -> read("gossip:\n  fanot: 3\n  interval: soon\nswarms:\n  id: x\n"));
         assertEquals(3, all.problems().size(), all.getMessage());
     }
 
     @Test
-    void whatIsNotYamlIsToldWithItsPlace() {
+    void reportsMalformedYamlWithItsPosition() {
         assertTrue(problem("gossip: [1,\n").startsWith("test.yaml:1:11: not YAML"), problem("gossip: [1,\n"));
         assertTrue(problem("gossip:\n  fanout: 1\n  fanout: 2\n").contains("test.yaml:3"));
         assertTrue(problem("- a\n- b\n").contains("expected keys and values"));
@@ -168,7 +168,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void aWrongVariableIsToldByItsName() {
+    void reportsAnInvalidVariableByName() {
         ConfigException wrong = assertThrows(
                 ConfigException.class,
                 () -> ConfigReader.read("test.yaml", "", Map.of("MURMUR_GOSSIP_FANOUT", "many")));
@@ -181,13 +181,13 @@ class ConfigReaderTest {
     }
 
     @Test
-    void aVariableThatSetsNothingIsNoticed() {
+    void detectsAnUnknownVariable() {
         Map<String, String> unused = ConfigReader.unused(Map.of("MURMUR_GOSIP_FANOUT", "3", "HOME", "/"));
         assertEquals(Map.of("MURMUR_GOSIP_FANOUT", "unknown, did you mean \"MURMUR_GOSSIP_FANOUT\"?"), unused);
     }
 
     @Test
-    void whatKubernetesTellsOfAServiceWarnsNobody() {
+    void ignoresKubernetesServiceVariables() {
         Map<String, String> pod = Map.of(
                 "MURMUR_SERVICE_HOST", "10.96.0.7",
                 "MURMUR_SERVICE_PORT", "7946",
@@ -202,7 +202,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void anOptionWinsAndIsBlamedByItsName() throws ConfigException {
+    void anOptionOverridesAVariableAndIsNamedInErrors() throws ConfigException {
         Map<String, String> environment = Map.of("MURMUR_AGENT_JOIN", "a:1", "MURMUR_AGENT_NAME", "ada");
         Config config =
                 ConfigReader.read("test.yaml", "", Map.of("agent.join", new Setting("--join", "b:2,c:3")), environment);
@@ -218,7 +218,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void whatWouldBeReadOtherwiseThanMeantIsRefused() throws ConfigException {
+    void rejectsAliasesAndASecondDocument() throws ConfigException {
         String alias = problem("swarm:\n  id: &s production\nstore:\n  dataDir: *s\n");
         assertTrue(alias.startsWith("test.yaml:4:12: *s is an alias"), alias);
         String second = problem("swarm:\n  id: a\n---\nswarm:\n  id: b\n");
@@ -227,7 +227,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void trueIsTrueHoweverYamlWritesIt() throws ConfigException {
+    void acceptsAllThreeSpellingsOfTrue() throws ConfigException {
         for (String text : List.of("true", "True", "TRUE")) {
             assertTrue(read("api:\n  exposed: " + text + "\n").api().exposed());
         }
@@ -235,7 +235,7 @@ class ConfigReaderTest {
     }
 
     @Test
-    void theDocumentedFileWithOtherValuesMeansThem() throws ConfigException {
+    void valuesSubstitutedIntoTheTemplateAreReadBack() throws ConfigException {
         String text = Documented.with(
                 Map.of("agent.name", "it's", "agent.join", "a:1,b:2", "swarm.topology", "hierarchical"));
         Config config = read(text);
@@ -261,9 +261,9 @@ class ConfigReaderTest {
     }
 
     @Test
-    void aFileThatSaysWhereSignalsGoIsNotContradicted() {
+    void rejectsAnEndpointTogetherWithADeclarativeConfiguration() {
         String both = "telemetry: {configuration: otel.yaml, endpoint: 'http://127.0.0.1:4318'}";
-        ConfigException refused = assertThrows(ConfigException.class, () -> read(both));
-        assertTrue(String.valueOf(refused.getMessage()).contains("must be empty beside it"), refused.getMessage());
+        ConfigException error = assertThrows(ConfigException.class, () -> read(both));
+        assertTrue(String.valueOf(error.getMessage()).contains("endpoint and prometheus must be empty"), error.getMessage());
     }
 }

@@ -15,23 +15,23 @@ class ConfigurationPageTest {
     }
 
     @Test
-    void everyKnobThatIsANumberSaysWhatAHigherOneDoes() {
-        List<String> silent = new ArrayList<>();
+    void everyNumericSettingDocumentsTheEffectOfAHigherValue() {
+        List<String> undocumented = new ArrayList<>();
         for (Knob.Section section : Knob.sections()) {
-            for (Knob knob : section.knobs()) {
-                Object standard = ConfigurationPage.standard(Config.DEFAULT, knob.path());
+            for (Knob setting : section.settings()) {
+                Object fallback = ConfigurationPage.valueAt(Config.DEFAULT, setting.path());
                 boolean number =
-                        standard instanceof Number || standard instanceof ConfigDuration || standard instanceof Size;
-                if (number == knob.higher().isEmpty()) {
-                    silent.add(knob.path());
+                        fallback instanceof Number || fallback instanceof ConfigDuration || fallback instanceof Size;
+                if (number == setting.higher().isEmpty()) {
+                    undocumented.add(setting.path());
                 }
             }
         }
-        assertEquals(List.of(), silent);
+        assertEquals(List.of(), undocumented);
     }
 
     @Test
-    void rangesAreThoseOfTheChecks() {
+    void documentedRangesMatchTheValidation() {
         assertEquals("0 to 31", Ranges.of("gossip.fanout", 0));
         assertEquals("0 to 1", Ranges.of("gossip.uniformShare", 0.5));
         assertEquals("10ms or more", Ranges.of("store.interval", ConfigDuration.parse("200ms")));

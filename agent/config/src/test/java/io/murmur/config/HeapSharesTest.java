@@ -10,31 +10,31 @@ class HeapSharesTest {
     private static final long MEBI = 1 << 20;
 
     @Test
-    void whatMayBeHeldFitsTheHeapWithRoomForWhatIsUnderWay() {
+    void theBudgetLeavesThreeEighthsOfTheHeapFree() {
         for (long heap = 32 * MEBI; heap <= 4_096 * MEBI; heap += 32 * MEBI) {
-            HeapShares room = HeapShares.of(Config.DEFAULT, heap);
-            long held = room.entries().memoryBytesMax()
-                    + room.home().memoryBytesMax()
-                    + room.contentBytes()
-                    + 3 * room.historyBytes();
-            assertTrue(held <= heap * 5 / 8, held + " of " + heap);
-            assertTrue(room.entries().memoryBytesMax() >= MEBI, "room at " + heap);
+            HeapShares shares = HeapShares.of(Config.DEFAULT, heap);
+            long budget = shares.entries().memoryBytesMax()
+                    + shares.home().memoryBytesMax()
+                    + shares.contentBytes()
+                    + 3 * shares.historyBytes();
+            assertTrue(budget <= heap * 5 / 8, budget + " of " + heap);
+            assertTrue(shares.entries().memoryBytesMax() >= MEBI, "too little capacity with a heap of " + heap);
         }
     }
 
     @Test
-    void theDefaultLimitsHoldWithTheHeapThatTheLauncherGivesWhereThereIsMemory() {
-        HeapShares room = HeapShares.of(Config.DEFAULT, 1_024 * MEBI);
-        assertFalse(room.isShort(Config.DEFAULT));
-        assertEquals(64 * MEBI, room.contentBytes());
+    void theDefaultLimitsFitAHeapOfOneGibibyte() {
+        HeapShares shares = HeapShares.of(Config.DEFAULT, 1_024 * MEBI);
+        assertFalse(shares.isShort(Config.DEFAULT));
+        assertEquals(64 * MEBI, shares.contentBytes());
     }
 
     @Test
-    void aSmallHeapSaysWhatHolds() {
-        HeapShares room = HeapShares.of(Config.DEFAULT, 64 * MEBI);
-        assertTrue(room.isShort(Config.DEFAULT));
+    void aSmallHeapReportsItsCapacity() {
+        HeapShares shares = HeapShares.of(Config.DEFAULT, 64 * MEBI);
+        assertTrue(shares.isShort(Config.DEFAULT));
         assertTrue(
-                room.toString().startsWith("a heap of 64 MiB has room for 12 MiB of entries and 6 MiB"),
-                room::toString);
+                shares.toString().startsWith("a heap of 64 MiB fits 12 MiB of entries and 6 MiB"),
+                shares::toString);
     }
 }

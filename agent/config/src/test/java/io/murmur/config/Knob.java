@@ -6,52 +6,50 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the shipped {@code murmur.yaml} says of one knob.
+ * The documentation of one setting in the bundled {@code murmur.yaml}.
  *
- * @param section that it is in
- * @param standard its default, as YAML has it
- * @param words what it is
- * @param higher what a higher value brings and costs; empty where nothing is said
+ * @param defaultValue as written in YAML
+ * @param higher the effect of a higher value; empty if none is documented
  */
-record Knob(String section, String name, String standard, String words, String higher) {
+record Knob(String section, String name, String defaultValue, String description, String higher) {
     private static final Pattern SECTION = Pattern.compile("(\\w+):");
-    private static final Pattern KNOB = Pattern.compile("  (\\w+): (.*)");
+    private static final Pattern SETTING = Pattern.compile("  (\\w+): (.*)");
     private static final String HIGHER = "Higher: ";
 
-    /** Knobs that belong together. */
-    record Section(String name, String words, List<Knob> knobs) {}
+    /** A section and its settings. */
+    record Section(String name, String description, List<Knob> settings) {}
 
     String path() {
         return section + "." + name;
     }
 
-    /** All knobs, in the order of the file. */
+    /** Returns all sections in file order. */
     static List<Section> sections() {
         List<Section> sections = new ArrayList<>();
         List<String> comment = new ArrayList<>();
         for (String line : ConfigReader.documented().lines().toList()) {
-            Matcher begins = SECTION.matcher(line);
-            Matcher knob = KNOB.matcher(line);
+            Matcher header = SECTION.matcher(line);
+            Matcher setting = SETTING.matcher(line);
             if (line.strip().startsWith("#")) {
                 comment.add(line.strip().substring(1).strip());
                 continue;
             }
-            String said = String.join(" ", comment);
-            if (begins.matches()) {
-                sections.add(new Section(begins.group(1), said, new ArrayList<>()));
-            } else if (knob.matches()) {
+            String text = String.join(" ", comment);
+            if (header.matches()) {
+                sections.add(new Section(header.group(1), text, new ArrayList<>()));
+            } else if (setting.matches()) {
                 Section section = sections.getLast();
-                section.knobs.add(of(section.name, knob.group(1), knob.group(2), said));
+                section.settings.add(of(section.name, setting.group(1), setting.group(2), text));
             }
             comment.clear();
         }
         return sections;
     }
 
-    private static Knob of(String section, String name, String standard, String said) {
-        int higher = said.indexOf(HIGHER);
+    private static Knob of(String section, String name, String defaultValue, String text) {
+        int higher = text.indexOf(HIGHER);
         return higher < 0
-                ? new Knob(section, name, standard, said, "")
-                : new Knob(section, name, standard, said.substring(0, higher).strip(), said.substring(higher + 8));
+                ? new Knob(section, name, defaultValue, text, "")
+                : new Knob(section, name, defaultValue, text.substring(0, higher).strip(), text.substring(higher + 8));
     }
 }

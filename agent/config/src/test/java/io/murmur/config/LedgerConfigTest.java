@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class LedgerConfigTest {
     @Test
-    void aLedgerThatCouldNotWorkIsRefusedWithItsReason() {
+    void rejectsInvalidLedgerSettingsWithTheReason() {
         Map.of(
                         "bind: '127.0.0.1:0'",
                         "fixed port",
@@ -17,11 +17,11 @@ class LedgerConfigTest {
                         "as many agents as there are replicas",
                         "replaceAfter: 500ms",
                         "twice electionTimeout")
-                .forEach((knobs, reason) -> {
-                    ConfigException refusal = assertThrows(
+                .forEach((settings, reason) -> {
+                    ConfigException error = assertThrows(
                             ConfigException.class,
-                            () -> ConfigReader.read("murmur.yaml", "ledger: {" + knobs + "}", Map.of()));
-                    assertTrue(refusal.toString().contains(reason), refusal::toString);
+                            () -> ConfigReader.read("murmur.yaml", "ledger: {" + settings + "}", Map.of()));
+                    assertTrue(error.toString().contains(reason), error::toString);
                 });
     }
 }

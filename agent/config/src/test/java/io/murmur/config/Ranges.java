@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * What a knob may be while all others have their defaults. It is found by trying values, so that it cannot differ from the
- * checks.
+ * Finds a setting's valid range, with all others at their defaults. Uses binary search against the validation, so the
+ * documented range cannot drift from it.
  */
 final class Ranges {
     private static final long MILLI = 1_000_000;
@@ -15,15 +15,14 @@ final class Ranges {
     private static final long MEBI = 1 << 20;
 
     /**
-     * A kind of number.
+     * Maps the integers that are searched to values of one type.
      *
-     * @param value makes the knob's value of a number
-     * @param far no knob is bounded beyond it
-     * @param coarse numbers above it are shown in whole units
-     * @param unit how many of the number make one
+     * @param value converts an integer to a value of the setting
+     * @param far a bound at or beyond this is treated as no bound
+     * @param coarse larger bounds are rounded to multiples of {@code unit}
      */
     private record Scale(LongFunction<Object> value, long far, long coarse, long unit) {
-        /** The bound as people read it: a little within the true one where that has many digits. */
+        /** Formats a bound, rounded inwards if it has many digits. */
         String shown(long bound, boolean lower) {
             long round = bound <= coarse ? bound : lower ? Math.ceilDiv(bound, unit) * unit : bound / unit * unit;
             String text = String.valueOf(value.apply(round));
@@ -38,35 +37,35 @@ final class Ranges {
 
     private Ranges() {}
 
-    /** @param standard the knob's default */
-    static String of(String path, Object standard) {
-        return switch (standard) {
+    /** Describes the range of the setting at a path, given its default. */
+    static String of(String path, Object fallback) {
+        return switch (fallback) {
             case Integer number -> numbers(path, number, INTEGERS);
             case Double number -> numbers(path, Math.round(number * 100), HUNDREDTHS);
-            case ConfigDuration span -> numbers(path, span.nanos() / MILLI, MILLIS);
+            case ConfigDuration duration -> numbers(path, duration.nanos() / MILLI, MILLIS);
             case Size size -> numbers(path, size.bytes(), BYTES);
             case Boolean _ -> Scalars.expected(boolean.class);
             case List<?> _ -> "a list";
-            default -> Scalars.expected(standard.getClass());
+            default -> Scalars.expected(fallback.getClass());
         };
     }
 
-    private static String numbers(String path, long standard, Scale scale) {
-        String least = scale.shown(bound(path, standard, 0, scale), true);
-        long most = bound(path, standard, scale.far, scale);
-        return most == scale.far ? least + " or more" : least + " to " + scale.shown(most, false);
+    private static String numbers(String path, long fallback, Scale scale) {
+        String min = scale.shown(bound(path, fallback, 0, scale), true);
+        long max = bound(path, fallback, scale.far, scale);
+        return max == scale.far ? min + " or more" : min + " to " + scale.shown(max, false);
     }
 
-    /** The last number that is taken on the way from one that is to one that may not be. */
+    /** Returns the last valid number on the way from {@code from}, which is valid, to {@code to}. */
     private static long bound(String path, long from, long to, Scale scale) {
         long good = from;
         long bad = to;
-        if (isTaken(path, scale.value.apply(to))) {
+        if (isValid(path, scale.value.apply(to))) {
             return to;
         }
         while (Math.abs(bad - good) > 1) {
             long middle = good + (bad - good) / 2;
-            if (isTaken(path, scale.value.apply(middle))) {
+            if (isValid(path, scale.value.apply(middle))) {
                 good = middle;
             } else {
                 bad = middle;
@@ -75,7 +74,7 @@ final class Ranges {
         return good;
     }
 
-    private static boolean isTaken(String path, Object value) {
+    private static boolean isValid(String path, Object value) {
         try {
             with(Config.DEFAULT, path, value);
             return true;
@@ -84,7 +83,7 @@ final class Ranges {
         }
     }
 
-    /** A record with one value in place of another. */
+    /** Returns a copy with the value at a path replaced. */
     private static <R extends Record> R with(R record, String path, Object value) throws InvocationTargetException {
         int dot = path.indexOf('.');
         String name = dot < 0 ? path : path.substring(0, dot);

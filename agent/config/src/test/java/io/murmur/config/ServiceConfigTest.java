@@ -49,7 +49,7 @@ class ServiceConfigTest {
     }
 
     @Test
-    void tagsThatAreTooLongOrUnclearAreRefused() {
+    void rejectsOversizedOrMalformedTags() {
         assertTrue(problem("agent: {tags: {note: " + "x".repeat(1_100) + "}}", Map.of())
                 .contains("1024 bytes"));
         assertTrue(problem("agent: {tags: {'a b': c}}", Map.of()).contains("name of a tag"));
@@ -86,9 +86,9 @@ class ServiceConfigTest {
                 "{name: web, port: 80, chek: {}}               | did you mean \"check\"",
                 "{name: web, port: 80}, {name: web, port: 81}  | twice",
             })
-    void aServiceThatIsNoneIsRefused(String service, String why) {
+    void rejectsAnInvalidService(String service, String reason) {
         String problem = problem("services:\n  register: [" + service + "]\n", Map.of());
-        assertTrue(problem.contains(why), problem);
+        assertTrue(problem.contains(reason), problem);
     }
 
     @Test

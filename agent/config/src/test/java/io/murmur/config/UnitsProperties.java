@@ -11,25 +11,25 @@ import net.jqwik.api.constraints.LongRange;
 
 class UnitsProperties {
     @Property
-    void aDurationReadsAsItWasWritten(@ForAll @LongRange(min = 0, max = 999_999_999_999L) long nanos) {
+    void aDurationRoundTrips(@ForAll @LongRange(min = 0, max = 999_999_999_999L) long nanos) {
         assertEquals(new ConfigDuration(nanos), ConfigDuration.parse(new ConfigDuration(nanos).toString()));
     }
 
     @Property
-    void aSizeReadsAsItWasWritten(@ForAll @LongRange(min = 0, max = 999_999_999_999L) long bytes) {
+    void aSizeRoundTrips(@ForAll @LongRange(min = 0, max = 999_999_999_999L) long bytes) {
         assertEquals(new Size(bytes), Size.parse(new Size(bytes).toString()));
     }
 
     @Property
-    void aPlaceReadsAsItWasWritten(@ForAll @IntRange(max = 65_535) int port) {
+    void aHostPortRoundTrips(@ForAll @IntRange(max = 65_535) int port) {
         for (String host : new String[] {"localhost", "10.0.0.1", "::1"}) {
-            HostPort place = new HostPort(host, port);
-            assertEquals(place, HostPort.parse(place.toString()));
+            HostPort address = new HostPort(host, port);
+            assertEquals(address, HostPort.parse(address.toString()));
         }
     }
 
     @Example
-    void nonsenseIsRefused() {
+    void rejectsMalformedValues() {
         for (String text : new String[] {"", "5", "ms", "-1s", "1.5s", "5 weeks"}) {
             assertThrows(IllegalArgumentException.class, () -> ConfigDuration.parse(text), text);
         }

@@ -1,6 +1,6 @@
 package io.murmur.sim.scenario;
 
-/** What agents know of each other when they start. */
+/** Which members an agent knows at startup. */
 public enum Bootstrap {
     /** Each agent knows all others. */
     KNOWN,

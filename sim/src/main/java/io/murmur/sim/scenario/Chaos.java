@@ -8,37 +8,37 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Random faults of every kind, as strong as asked for. Each kind is there for that share of the time and hits that share of
- * the agents. A seed always gives the same faults.
+ * Generates random faults of every kind. The strength is both the fraction of the time for which each kind is active
+ * and the fraction of agents that it affects. The same seed always yields the same faults.
  */
 public final class Chaos {
-    /** How many agents there are unless the user says otherwise. */
+    /** The default number of agents. */
     public static final int AGENTS_USUAL = 100;
 
     private static final int FROM = 10;
     private static final int ROUNDS = 300;
-    /** Time for the swarm to find itself again: it looks for those it lost every 25 rounds. */
-    private static final int CALM_ROUNDS = 600;
+    /** Rounds for the swarm to recover. Agents retry lost members only every 25 rounds. */
+    private static final int RECOVERY_ROUNDS = 600;
 
-    private static final int PIECES_MAX = 3;
+    private static final int SLICES_MAX = 3;
     private static final int KINDS = 9;
-    private static final int PACE_MAX = 5;
-    private static final int SECONDS = 60;
+    private static final int SLOWDOWN_MAX = 5;
+    private static final int SKEW_SECONDS = 60;
 
     private final double strength;
-    private final long luck;
+    private final long stream;
     private final int count;
     private final double loss;
     private final List<Fault> faults = new ArrayList<>();
 
-    private Chaos(double strength, long seed, int agents, double usualLoss) {
+    private Chaos(double strength, long seed, int agents, double baseLoss) {
         this.strength = strength;
-        this.loss = Math.min(1, usualLoss + strength);
-        this.luck = mix(seed, 0xC4A05);
+        this.loss = Math.min(1, baseLoss + strength);
+        this.stream = mix(seed, 0xC4A05);
         this.count = Math.max(1, (int) Math.round(strength * agents));
     }
 
-    /** Returns a swarm in which applications write all the time, to have chaos in. */
+    /** Returns the fault-free base scenario for chaos, in which applications write in every round. */
     public static Scenario calm(int agents, int fanout, TimingKind timing, double loss) {
         Scenario update = Scenario.update(agents, fanout, timing, loss);
         return new Scenario(
@@ -50,18 +50,18 @@ public final class Chaos {
                 fanout,
                 timing,
                 update.seed(),
-                FROM + ROUNDS + CALM_ROUNDS,
+                FROM + ROUNDS + RECOVERY_ROUNDS,
                 update.tuning(),
                 update.network(),
                 new Workload(0, FROM + ROUNDS, 1, Workload.VALUE_BYTES, 0, 0),
                 List.of(),
-                new Expectations(true, 0, 0, false, 0, CALM_ROUNDS / 2, 0, 0, 0, 0, 0, true));
+                new Expectations(true, 0, 0, false, 0, RECOVERY_ROUNDS / 2, 0, 0, 0, 0, 0, true));
     }
 
     /**
-     * Adds faults to a scenario.
+     * Adds random faults to a scenario.
      *
-     * @param strength the share of the time and of the agents that each kind of fault has, above 0 and up to 1
+     * @param strength the fraction of the time and of the agents that each kind affects, above 0 and at most 1
      */
     public static Scenario in(Scenario scenario, double strength, long seed) {
         Chaos chaos =
@@ -71,22 +71,22 @@ public final class Chaos {
         }
         List<Fault> all = new ArrayList<>(scenario.faults());
         all.addAll(chaos.faults);
-        return scenario.withFaults(all, Math.max(scenario.roundsMax(), FROM + ROUNDS + CALM_ROUNDS));
+        return scenario.withFaults(all, Math.max(scenario.roundsMax(), FROM + ROUNDS + RECOVERY_ROUNDS));
     }
 
-    /** Adds the faults of one kind. The time is divided into equal pieces, and each has one of them. */
+    /** Adds the faults of one kind: one in each of up to three equal time slices. */
     private void add(int kind) {
-        int pieces = 1 + below(PIECES_MAX, kind, 0);
-        int piece = ROUNDS / pieces;
-        int length = Math.max(1, (int) Math.round(piece * strength));
-        for (int i = 0; i < pieces; i++) {
-            int from = FROM + i * piece + below(piece - length + 1, kind, 1 + i);
-            add(kind, from, from + length, mix(luck, kind, i));
+        int slices = 1 + below(SLICES_MAX, kind, 0);
+        int slice = ROUNDS / slices;
+        int length = Math.max(1, (int) Math.round(slice * strength));
+        for (int i = 0; i < slices; i++) {
+            int from = FROM + i * slice + below(slice - length + 1, kind, 1 + i);
+            add(kind, from, from + length, mix(stream, kind, i));
         }
     }
 
-    private void add(int kind, int from, int to, long dice) {
-        boolean flag = SplitMix64.unit(dice) < 0.5;
+    private void add(int kind, int from, int to, long bits) {
+        boolean flag = SplitMix64.unit(bits) < 0.5;
         switch (kind) {
             case 0 -> {
                 faults.add(new Fault.Crash(from, from + 1, 0, count, Fault.Victims.AGENTS, List.of()));
@@ -99,16 +99,16 @@ public final class Chaos {
             case 2 -> faults.add(new Fault.Partition(from, to, strength, flag, List.of()));
             case 3 -> faults.add(new Fault.Loss(from, to, loss, List.of()));
             case 4 -> faults.add(new Fault.Hostile(from, to, count));
-            case 5 -> faults.add(new Fault.Clock(from, to, strength, SECONDS, List.of()));
+            case 5 -> faults.add(new Fault.Clock(from, to, strength, SKEW_SECONDS, List.of()));
             case 6 -> faults.add(new Fault.Sleep(from, to, 0, count, List.of()));
             case 7 ->
                 faults.add(new Fault.Slow(
-                        from, to, 0, count, 2 + (int) (SplitMix64.unit(dice) * (PACE_MAX - 1)), List.of()));
+                        from, to, 0, count, 2 + (int) (SplitMix64.unit(bits) * (SLOWDOWN_MAX - 1)), List.of()));
             default -> faults.add(new Fault.FullDisk(from, to, 0, count, List.of()));
         }
     }
 
-    private int below(int bound, long kind, long question) {
-        return (int) (SplitMix64.unit(mix(luck, kind, -1 - question)) * bound);
+    private int below(int bound, long kind, long draw) {
+        return (int) (SplitMix64.unit(mix(stream, kind, -1 - draw)) * bound);
     }
 }

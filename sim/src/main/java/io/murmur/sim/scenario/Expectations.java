@@ -1,28 +1,28 @@
 package io.murmur.sim.scenario;
 
 /**
- * What a run is held to, beside the invariants. Rounds count from the end of what they wait for: the write, or the last
- * fault if that ends later, unless it says otherwise; 0 asks for nothing.
+ * What a run must achieve, in addition to the invariants. Unless stated otherwise, rounds count from the write or from
+ * the end of the last fault, whichever is later. A bound of 0 disables its check.
  *
- * @param heldByAllLive at the end all live agents hold everything written that any of them holds
- * @param convergedWithinRounds until all live agents hold an update
- * @param heldWithinRounds from each write, whatever goes wrong meanwhile, until all live agents hold it; nor may any update
- *     die with those that held it
- * @param noLiveDeclaredDead nobody ever believes an agent dead that never crashed
- * @param deadKnownWithinRounds until no live agent believes a crashed one alive
- * @param allKnownWithinRounds until all live agents believe all live agents alive
- * @param keysGoneWithinRounds until no live agent remembers a deleted key, not even as deleted
- * @param keysStayGoneForRounds until then, and for so many rounds more, no live agent holds a deleted key again once it has
- *     dropped it or taken over a watermark above its deletion; one that returned with it may hold it until it has met others
- * @param groupsWithinRounds until all live agents are of groups within their bounds, each with one leader that acts
- * @param oneTreeWithinRounds until all live agents are of one tree whose groups are all within their bounds, each with one
- *     leader that acts, and hear of its highest leader
- * @param nearbyMates at the end, the share of the members of an agent's group that are of its region, 0..1, on average
- * @param noWriteLost every write that an agent refused was told to its writer and as an event, and taken when tried again
- * @param recoveredWithinRounds from the end of each fault until all live agents hold everything written before, and know who
- *     lives and who does not
- * @param writesSurvive at the end live agents hold every write that an agent accepted
- * @param patterns the only kind of pattern that the first agent sees in the swarm; {@link #NO_PATTERN}, or {@link #ANY}
+ * @param heldByAllLive at the end, every write that any live agent has is on all live agents
+ * @param convergedWithinRounds until all live agents have an update
+ * @param heldWithinRounds from each write, regardless of faults, until all live agents have it; also fails if an update
+ *     is lost with the agents that had it
+ * @param noLiveDeclaredDead no agent is ever declared dead unless it has crashed
+ * @param deadKnownWithinRounds until no live agent considers a crashed one alive
+ * @param allKnownWithinRounds until all live agents consider each other alive
+ * @param keysGoneWithinRounds until no live agent stores a deleted key or its tombstone
+ * @param keysStayGoneForRounds until then, and for this many further rounds, a deleted key never reappears on an agent
+ *     that has dropped it or adopted a watermark above its deletion; an agent that restarts with the key may keep it
+ *     until it has synchronised
+ * @param groupsWithinRounds until all live agents are in groups within the size bounds, each with one active leader
+ * @param oneTreeWithinRounds until those groups also form one tree, and all live agents hear from its top leader
+ * @param nearbyMates the minimum mean fraction of an agent's group that is in its region at the end, 0 to 1
+ * @param noWriteLost every rejected write is reported to its writer and as an event, and is accepted on retry
+ * @param recoveredWithinRounds from the end of each fault until all live agents have all earlier writes and a correct
+ *     view of membership
+ * @param writesSurvive at the end, live agents have every accepted write
+ * @param patterns the only kind of pattern that the first agent may detect, {@link #NO_PATTERN} or {@link #ANY}
  */
 public record Expectations(
         boolean heldByAllLive,
@@ -40,19 +40,19 @@ public record Expectations(
         int recoveredWithinRounds,
         boolean writesSurvive,
         String patterns) {
-    /** Expects nothing of patterns. */
+    /** Disables the check of patterns. */
     public static final String ANY = "any";
 
-    /** Expects that the first agent sees no pattern. */
+    /** Expects the first agent to detect no pattern. */
     public static final String NO_PATTERN = "none";
 
     public Expectations {
         if (keysStayGoneForRounds > 0 && keysGoneWithinRounds == 0) {
-            throw new IllegalArgumentException("keys that stay gone without ever having to go");
+            throw new IllegalArgumentException("keysStayGoneForRounds needs keysGoneWithinRounds");
         }
     }
 
-    /** Makes expectations that do not ask how the swarm gets over faults. */
+    /** Creates expectations that do not check recovery, write survival or patterns. */
     public Expectations(
             boolean heldByAllLive,
             int convergedWithinRounds,
@@ -84,6 +84,6 @@ public record Expectations(
                 ANY);
     }
 
-    /** Expects that all live agents come to hold everything that was written. */
+    /** Expects only that all writes reach all live agents. */
     public static final Expectations ARRIVAL = new Expectations(true, 0, 0, false, 0, 0, 0, 0, 0, 0, 0, false);
 }

@@ -3,19 +3,22 @@ package io.murmur.sim.scenario;
 import java.util.List;
 
 /**
- * A fault or a change that happens before a round, or from one round to another. The last of these rounds is the first
- * without it.
+ * An injected fault or membership change. It either happens before one round, or lasts from round {@code from},
+ * inclusive, to round {@code to}, exclusive.
+ *
+ * <p>Where a fault has both, {@code count} is a number of agents, and {@code share} is a fraction of the running
+ * agents, 0 to 1, that applies if {@code count} is 0.
  */
 public sealed interface Fault {
-    /** Returns the first round that the fault touches. */
+    /** Returns the first affected round. */
     int from();
 
-    /** Returns the first round from which on the fault touches nothing any more. */
+    /** Returns the first round that is no longer affected. */
     int to();
 
     /**
-     * Returns the round from which on the swarm can get over the fault. What happens before a round is over then, and what
-     * lasts is over at its end.
+     * Returns the round at which recovery can start: that of the last crash, restart, join or leave, or else
+     * {@link #to}.
      */
     default int over() {
         return switch (this) {
@@ -24,12 +27,12 @@ public sealed interface Fault {
         };
     }
 
-    /** Returns the names of the regions that it strikes; empty if it strikes anywhere. */
+    /** Returns the names of the affected regions; empty for all regions. */
     default List<String> regions() {
         return List.of();
     }
 
-    /** Returns whether the fault changes which agents run. */
+    /** Returns whether the fault changes which agents are running. */
     default boolean changesPopulation() {
         return switch (this) {
             case Crash _, Restart _, Join _, Leave _, Sleep _ -> true;
@@ -37,7 +40,7 @@ public sealed interface Fault {
         };
     }
 
-    /** Returns whether datagrams are lost, or wait, while the fault lasts. */
+    /** Returns whether the fault drops or delays datagrams. */
     default boolean severs() {
         return switch (this) {
             case Partition _, CutOff _, Loss _, Sleep _, Slow _ -> true;
@@ -45,7 +48,7 @@ public sealed interface Fault {
         };
     }
 
-    /** Returns whether the fault needs a tree of groups. */
+    /** Returns whether the fault requires the hierarchical topology. */
     default boolean needsTree() {
         return switch (this) {
             case Crash crash -> crash.of != Victims.AGENTS;
@@ -54,66 +57,61 @@ public sealed interface Fault {
         };
     }
 
-    /** Returns the same fault, that many rounds later. */
+    /** Returns a copy that is delayed by a number of rounds. */
     default Fault later(int rounds) {
-        int begin = from() + rounds;
+        int start = from() + rounds;
         int end = to() + rounds;
         return switch (this) {
-            case Crash crash -> new Crash(begin, end, crash.share, crash.count, crash.of, crash.regions);
-            case CutOff _ -> new CutOff(begin, end);
-            case Restart restart -> new Restart(begin, restart.kept);
-            case Partition cut -> new Partition(begin, end, cut.share, cut.oneWay, cut.regions);
-            case Loss loss -> new Loss(begin, end, loss.share, loss.regions);
-            case Join join -> new Join(begin, end, join.perRound, join.share, join.first);
-            case Leave leave -> new Leave(begin, leave.share, leave.count, leave.inTurn, leave.regions);
-            case Hostile hostile -> new Hostile(begin, end, hostile.perRound);
-            case Clock clock -> new Clock(begin, end, clock.share, clock.seconds, clock.regions);
-            case Sleep sleep -> new Sleep(begin, end, sleep.share, sleep.count, sleep.regions);
-            case Slow slow -> new Slow(begin, end, slow.share, slow.count, slow.oneRoundIn, slow.regions);
-            case FullDisk disk -> new FullDisk(begin, end, disk.share, disk.count, disk.regions);
-            case Lie lie -> new Lie(begin, end, lie.share, lie.count, lie.regions);
+            case Crash crash -> new Crash(start, end, crash.share, crash.count, crash.of, crash.regions);
+            case CutOff _ -> new CutOff(start, end);
+            case Restart restart -> new Restart(start, restart.kept);
+            case Partition cut -> new Partition(start, end, cut.share, cut.oneWay, cut.regions);
+            case Loss loss -> new Loss(start, end, loss.share, loss.regions);
+            case Join join -> new Join(start, end, join.perRound, join.share, join.first);
+            case Leave leave -> new Leave(start, leave.share, leave.count, leave.inTurn, leave.regions);
+            case Hostile hostile -> new Hostile(start, end, hostile.perRound);
+            case Clock clock -> new Clock(start, end, clock.share, clock.seconds, clock.regions);
+            case Sleep sleep -> new Sleep(start, end, sleep.share, sleep.count, sleep.regions);
+            case Slow slow -> new Slow(start, end, slow.share, slow.count, slow.oneRoundIn, slow.regions);
+            case FullDisk disk -> new FullDisk(start, end, disk.share, disk.count, disk.regions);
+            case Lie lie -> new Lie(start, end, lie.share, lie.count, lie.regions);
         };
     }
 
-    /** The agents that may crash. */
+    /** The agents that a crash selects from. */
     enum Victims {
         /** Any agents. */
         AGENTS,
-        /** Leaders of groups. */
+        /** Group leaders. */
         LEADERS,
-        /** One zone, drawn at random, as a whole. */
+        /** All agents of one random zone. */
         ZONE
     }
 
-    /**
-     * Agents stop without a farewell, each in one of the rounds.
-     *
-     * @param share of the running agents, 0..1; counts if {@code count} is 0, and not for a zone
-     * @param count how many stop in all rounds together
-     */
+    /** Agents stop without leaving, each in one of the rounds. {@code count} is the total over all rounds. */
     record Crash(int from, int to, double share, int count, Victims of, List<String> regions) implements Fault {
         public Crash {
             if (of == Victims.ZONE && (share > 0 || count > 0 || !regions.isEmpty())) {
                 throw new IllegalArgumentException("a zone crashes as a whole, without a share, a count or a region");
             }
             if (of == Victims.LEADERS && count > 0) {
-                throw new IllegalArgumentException("a share of the leaders, and no count of them");
+                throw new IllegalArgumentException("a crash of leaders needs a share of the leaders, not a count");
             }
         }
 
-        /** Crashes so many of all agents, at once. */
+        /** Crashes {@code count} agents in one round. */
         public static Crash at(int round, int count) {
             return new Crash(round, round + 1, 0, count, Victims.AGENTS, List.of());
         }
     }
 
-    /** A zone, drawn at random, is cut off from all others. */
+    /** A random zone is partitioned from all others. */
     record CutOff(int from, int to) implements Fault {}
 
     /**
-     * All agents that crashed or left start again, and ask a few others for what they lack.
+     * All agents that crashed or left restart, and catch up from a few peers.
      *
-     * @param kept whether they still hold what they held at their end
+     * @param kept whether they retain the state that they had when they stopped
      */
     record Restart(int at, boolean kept) implements Fault {
         @Override
@@ -130,33 +128,33 @@ public sealed interface Fault {
     /**
      * The swarm is split in two.
      *
-     * @param share the expected share of agents on the near side, 0..1
-     * @param oneWay whether only datagrams from the near side to the far side are lost
+     * @param share the expected fraction of agents on the near side, 0 to 1
+     * @param oneWay whether only datagrams from the near side to the far side are dropped
      */
     record Partition(int from, int to, double share, boolean oneWay, List<String> regions) implements Fault {}
 
-    /** A share of the datagrams is lost, 0..1, which is more than usual. */
+    /** The loss rate rises to {@code share}, 0 to 1. */
     record Loss(int from, int to, double share, List<String> regions) implements Fault {}
 
     /**
-     * Agents that never ran before join through a few others, as long as there are places.
+     * New agents join through a few members, until all places are occupied.
      *
-     * @param perRound how many join before a round, at least
-     * @param share of those that run, 0..1, if that is more
-     * @param first whether all join through the agents that ran first, as if all were told the same seeds
+     * @param perRound the minimum number that join before each round
+     * @param share the fraction of the running agents that join before each round, if that is more; 0 to 1
+     * @param first whether all join through the initial agents, as if they had the same seed list
      */
     record Join(int from, int to, int perRound, double share, boolean first) implements Fault {
-        /** Lets each agent join through others than the one before. */
+        /** Creates a fault in which each agent joins through different members. */
         public Join(int from, int to, int perRound, double share) {
             this(from, to, perRound, share, false);
         }
 
-        /** Returns how many agents join before a round, if so many run and so many places are taken. */
-        public int joining(int running, int taken, int places) {
-            return Math.min(places - taken, Math.max(perRound, (int) (running * share)));
+        /** Returns how many agents join before a round, given the number of running agents and of occupied places. */
+        public int joining(int running, int occupied, int places) {
+            return Math.min(places - occupied, Math.max(perRound, (int) (running * share)));
         }
 
-        /** Returns a fault that lets agents join in the same way, until there are so many. */
+        /** Returns a copy that lasts until the swarm has grown from {@code agents} to {@code places}. */
         Join until(int agents, int places) {
             int rounds = 0;
             for (int running = agents; running < places && (perRound > 0 || running * share >= 1); rounds++) {
@@ -169,18 +167,16 @@ public sealed interface Fault {
     /**
      * Agents leave gracefully.
      *
-     * @param share of the running agents, 0..1; counts if {@code count} is 0
-     * @param count how many leave
-     * @param inTurn whether those leave that come next by their numbers, instead of random ones
+     * @param inTurn whether agents leave in index order instead of at random
      */
     record Leave(int at, double share, int count, boolean inTurn, List<String> regions) implements Fault {
         public Leave {
             if (inTurn && count == 0) {
-                throw new IllegalArgumentException("agents leave in turn, but no count of them");
+                throw new IllegalArgumentException("inTurn needs a count");
             }
         }
 
-        /** Lets a share of the agents leave. */
+        /** Creates a fault in which a fraction of the agents leave. */
         public Leave(int at, double share) {
             this(at, share, 0, false, List.of());
         }
@@ -196,50 +192,30 @@ public sealed interface Fault {
         }
     }
 
-    /**
-     * A sender without a key sends random and mutated datagrams to random agents, each in the name of another agent.
-     */
+    /** A non-member without a key sends random and mutated datagrams to random agents, spoofing other agents. */
     record Hostile(int from, int to, int perRound) implements Fault {}
 
     /**
-     * The wall clocks of some agents' machines are set to wrong times, and in the end right again.
+     * The wall clocks of some agents are set to wrong times, and corrected at the end.
      *
-     * @param share of the running agents, 0..1
-     * @param seconds how far forward or back at most; each clock is set to another time
+     * @param share the fraction of the running agents, 0 to 1
+     * @param seconds the maximum offset in either direction; each clock gets its own
      */
     record Clock(int from, int to, double share, int seconds, List<String> regions) implements Fault {}
 
-    /**
-     * Some machines sleep. What is sent to them is lost, and they find out when they wake.
-     *
-     * @param share of the running agents, 0..1; counts if {@code count} is 0
-     * @param count how many agents
-     */
+    /** Machines are suspended. Datagrams to them are dropped, and they detect the pause when they resume. */
     record Sleep(int from, int to, double share, int count, List<String> regions) implements Fault {}
 
     /**
-     * Some agents are slow, as on a machine with too much to do. What is sent to them waits.
+     * Agents are slow, as on an overloaded machine. Datagrams to them are queued.
      *
-     * @param share of the running agents, 0..1; counts if {@code count} is 0
-     * @param count how many agents
-     * @param oneRoundIn they work in one round of so many
+     * @param oneRoundIn they run in one of every {@code oneRoundIn} rounds
      */
     record Slow(int from, int to, double share, int count, int oneRoundIn, List<String> regions) implements Fault {}
 
-    /**
-     * The disks of some agents are full. They go on, but an agent that starts again finds only what was on its disk
-     * before.
-     *
-     * @param share of the running agents, 0..1; counts if {@code count} is 0
-     * @param count how many agents
-     */
+    /** Disks are full. The agents keep running, but a restart recovers only what was saved before the fault. */
     record FullDisk(int from, int to, double share, int count, List<String> regions) implements Fault {}
 
-    /**
-     * Some members lie, with the keys of genuine ones.
-     *
-     * @param share of the running agents, 0..1; counts if {@code count} is 0
-     * @param count how many agents
-     */
+    /** Members with valid keys behave as Byzantine agents. */
     record Lie(int from, int to, double share, int count, List<String> regions) implements Fault {}
 }

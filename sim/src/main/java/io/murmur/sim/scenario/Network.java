@@ -9,19 +9,19 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * What the network does throughout a run.
+ * The network conditions that apply throughout a run.
  *
- * @param loss the share of datagrams lost, 0..1
- * @param duplication the share that arrives twice, 0..1
- * @param reordering the share that is held up and overtaken, 0..1
- * @param latency how long a datagram takes within a region; counts only in network timing
- * @param regions where the agents are
+ * @param loss the fraction of datagrams dropped, 0 to 1
+ * @param duplication the fraction delivered twice, 0 to 1
+ * @param reordering the fraction delayed and delivered out of order, 0 to 1
+ * @param latency the one-way latency within a region; applies only in network timing
+ * @param regions the placement of agents
  */
 public record Network(double loss, double duplication, double reordering, Latency latency, Regions regions) {
-    private static final double USUAL = 0.99;
+    private static final double P99 = 0.99;
     private static final long MILLI = 1_000_000L;
 
-    /** A local network, in which a datagram takes half a millisecond, and seldom more than two. */
+    /** A local network, with a median latency of 0.5 ms and a 99th percentile of 2 ms. */
     public static final Network LAN = lan(new Latency.LogNormal(MILLI / 2, 2 * MILLI));
 
     private static Network lan(Latency latency) {
@@ -32,29 +32,29 @@ public record Network(double loss, double duplication, double reordering, Latenc
         return new Network(share, duplication, reordering, latency, regions);
     }
 
-    /** Returns the share of datagrams lost on the worst way. */
+    /** Returns the loss rate of the worst link. */
     public double lossMost() {
         return 1 - (1 - loss) * (1 - regions.ways().lossMost());
     }
 
-    /** Returns the time that 99 % of the datagrams do not exceed on the slowest way. */
+    /** Returns the 99th percentile latency of the slowest link. */
     long usualMostNanos() {
         return Stream.concat(
                         Stream.of(latency, regions.between()),
                         regions.ways().all().stream().map(Way::latency).filter(Objects::nonNull))
-                .mapToLong(way -> way.quantileNanos(USUAL))
+                .mapToLong(way -> way.quantileNanos(P99))
                 .max()
                 .orElseThrow();
     }
 
-    /** Returns whether datagrams take their time as in a local network. */
+    /** Returns whether all latencies are those of {@link #LAN}. */
     boolean isLocal() {
         return latency.equals(LAN.latency)
                 && regions.between().equals(LAN.latency)
                 && regions.ways().all().stream().allMatch(way -> way.latency() == null);
     }
 
-    /** Returns what the network does to datagrams with the luck of a seed. */
+    /** Returns these conditions with the randomness of a seed. */
     public NetworkConditions conditions(long seed) {
         return new NetworkConditions(seed, loss, duplication, reordering, latency, regions, List.of());
     }

@@ -1,19 +1,19 @@
 package io.murmur.sim.scenario;
 
-/** What each agent says under a name of its own, about once in 10 s. Agents that see patterns in it are tested with these. */
+/** A workload for testing pattern detection. Each agent writes an opinion to its own key about every 10 s. */
 public enum Opinions {
-    /** Agents say nothing of this kind. */
+    /** Agents write no opinions. */
     NONE,
-    /** Each agent changes its mind at random. */
+    /** Each agent changes its opinion at random. */
     CALM,
-    /** Half of the agents write at the same moments. */
+    /** Half of the agents write at the same instants. */
     LOCKSTEP,
-    /** One agent after the other is convinced. */
+    /** Agents adopt one opinion, one after another. */
     CONVERGENCE,
-    /** All agree, until half of them change their minds. */
+    /** All agree, until half of them change their opinion. */
     SPLIT,
-    /** Agents say similar numbers, and one of them a very different one. */
+    /** Agents write similar numbers, except for one outlier. */
     ANOMALY,
-    /** Agents differ, until all move to one opinion. */
+    /** Opinions differ, until all agents move to the same one. */
     HERDING
 }

@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A scenario file with every key, its default, its range and its meaning. The reader takes it, and it asks for nothing
- * but the defaults. A line that begins with # and no space after it is an example. Without the # the reader takes it,
- * too.
+ * Renders the output of {@code --print-scenario}: a valid scenario that documents every key and sets only defaults.
+ * Examples are commented out by a {@code #} without a following space, and are valid when uncommented.
  */
 public final class PrintedScenario {
     private static final int WIDTH = 110;
@@ -16,7 +15,6 @@ public final class PrintedScenario {
 
     private PrintedScenario() {}
 
-    /** Returns the text of the file. */
     public static String text() {
         PrintedScenario printed = new PrintedScenario();
         printed.comment(

@@ -5,28 +5,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds what a scenario asks for and never gets: a fault after the end, agents that have no place to join at, an expectation
- * with nothing to check. A run would pass all of these without having tested anything.
+ * Finds the parts of a scenario that have no effect: a fault after the last round, a join without free places, an
+ * expectation with nothing to check. Such a run would pass without testing anything.
  */
 final class Purpose {
     private final Scenario scenario;
-    private final List<String> missing = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
 
     private Purpose(Scenario scenario) {
         this.scenario = scenario;
     }
 
     /**
-     * Returns what a scenario asks for in vain, in words; empty if there is nothing.
+     * Returns a message for each part that has no effect.
      *
-     * @param listed its faults as the file has them: one that repeats is one of them
+     * @param listed the repetitions of each item under {@code faults}
      */
     static List<String> missing(Scenario scenario, List<List<Fault>> listed) {
-        Purpose purpose = new Purpose(scenario);
-        purpose.faults(listed);
-        purpose.workload();
-        purpose.expectations();
-        return List.copyOf(purpose.missing);
+        Purpose validator = new Purpose(scenario);
+        validator.faults(listed);
+        validator.workload();
+        validator.expectations();
+        return List.copyOf(validator.problems);
     }
 
     private void faults(List<List<Fault>> listed) {
@@ -34,25 +34,25 @@ final class Purpose {
             Fault fault = listed.get(i).getLast();
             if (fault.from() >= scenario.roundsMax()) {
                 String last = listed.get(i).size() > 1 ? " for the last time" : "";
-                missing.add("faults[" + i + "] begins" + last + " at round " + fault.from() + ", but " + end());
+                problems.add("faults[" + i + "] begins" + last + " at round " + fault.from() + ", but " + end());
             }
-            if (spares(fault)) {
-                missing.add("faults[" + i + "] hits no agent: give it a share or a count");
+            if (affectsNoAgent(fault)) {
+                problems.add("faults[" + i + "] hits no agent: give it a share or a count");
             }
             for (String region : fault.regions()) {
-                if (!inhabited(region)) {
-                    missing.add("faults[" + i + "] strikes " + region + ", where no agent is");
+                if (!isPopulated(region)) {
+                    problems.add("faults[" + i + "] affects " + region + ", which has no agents");
                 }
             }
             if (fault instanceof Fault.Join && scenario.places() == scenario.agents()) {
-                missing.add("faults[" + i + "] has agents join, but places leaves no room for any: leave places out,"
+                problems.add("faults[" + i + "] has agents join, but places leaves no room for any: leave places out,"
                         + " or make it larger than agents");
             }
         }
     }
 
-    /** Returns whether a fault hits none of the agents, wherever they are. */
-    private static boolean spares(Fault fault) {
+    /** Returns whether a fault selects no agents. */
+    private static boolean affectsNoAgent(Fault fault) {
         return switch (fault) {
             case Fault.Crash crash -> crash.of() != Fault.Victims.ZONE && crash.share() == 0 && crash.count() == 0;
             case Fault.Leave leave -> leave.share() == 0 && leave.count() == 0;
@@ -66,15 +66,15 @@ final class Purpose {
         };
     }
 
-    /** Returns whether there are agents in a region, or may be some later. */
-    private boolean inhabited(String region) {
+    /** Returns whether a region has agents, or can get some through joins. */
+    private boolean isPopulated(String region) {
         Regions regions = scenario.network().regions();
         return (long) regions.names().indexOf(region) * regions.block() < scenario.places();
     }
 
     private void workload() {
         if (writes() && scenario.workload().from() >= scenario.roundsMax()) {
-            missing.add("workload begins at round " + scenario.workload().from() + ", but " + end());
+            problems.add("workload begins at round " + scenario.workload().from() + ", but " + end());
         }
     }
 
@@ -91,22 +91,22 @@ final class Purpose {
         boolean crashes = scenario.faults().stream().anyMatch(Fault.Crash.class::isInstance);
         boolean deletes = writes() && scenario.workload().deletes() > 0;
         boolean tree = scenario.topology() == Topology.HIERARCHICAL;
-        need(expected.deadKnownWithinRounds() > 0, "deadKnownWithinRounds", crashes, "no fault crashes an agent");
-        need(expected.keysGoneWithinRounds() > 0, "keysGoneWithinRounds", deletes, "workload deletes nothing");
-        need(expected.convergedWithinRounds() > 0, "convergedWithinRounds", writes(), "workload writes nothing");
-        need(expected.heldWithinRounds() > 0, "heldWithinRounds", writes(), "workload writes nothing");
+        require(expected.deadKnownWithinRounds() > 0, "deadKnownWithinRounds", crashes, "no fault crashes an agent");
+        require(expected.keysGoneWithinRounds() > 0, "keysGoneWithinRounds", deletes, "workload deletes nothing");
+        require(expected.convergedWithinRounds() > 0, "convergedWithinRounds", writes(), "workload writes nothing");
+        require(expected.heldWithinRounds() > 0, "heldWithinRounds", writes(), "workload writes nothing");
         boolean faults = !scenario.faults().isEmpty();
-        need(expected.recoveredWithinRounds() > 0, "recoveredWithinRounds", faults, "there are no faults");
-        need(expected.writesSurvive(), "writesSurvive", writes(), "workload writes nothing");
-        need(expected.noWriteLost(), "noWriteLost", writes(), "workload writes nothing");
-        need(expected.groupsWithinRounds() > 0, "groupsWithinRounds", tree, "the swarm is flat");
-        need(expected.oneTreeWithinRounds() > 0, "oneTreeWithinRounds", tree, "the swarm is flat");
-        need(expected.nearbyMates() > 0, "nearbyMates", tree, "the swarm is flat");
+        require(expected.recoveredWithinRounds() > 0, "recoveredWithinRounds", faults, "there are no faults");
+        require(expected.writesSurvive(), "writesSurvive", writes(), "workload writes nothing");
+        require(expected.noWriteLost(), "noWriteLost", writes(), "workload writes nothing");
+        require(expected.groupsWithinRounds() > 0, "groupsWithinRounds", tree, "the swarm is flat");
+        require(expected.oneTreeWithinRounds() > 0, "oneTreeWithinRounds", tree, "the swarm is flat");
+        require(expected.nearbyMates() > 0, "nearbyMates", tree, "the swarm is flat");
     }
 
-    private void need(boolean expected, String expectation, boolean there, String why) {
-        if (expected && !there) {
-            missing.add("expectations." + expectation + " has nothing to check: " + why);
+    private void require(boolean expected, String expectation, boolean applicable, String reason) {
+        if (expected && !applicable) {
+            problems.add("expectations." + expectation + " has nothing to check: " + reason);
         }
     }
 }

@@ -15,16 +15,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything about a run but its luck and its threads.
+ * The definition of a simulation: the swarm, its network, the workload, the faults and the expectations.
  *
- * @param name by which it is replayed
- * @param agents that run from the start
- * @param places agents that can ever be, those that join later included; at least {@code agents}
- * @param topology whether all agents know each other, or form a tree of groups
- * @param fanout contacts per round; 0 for tuned by the agents
- * @param seed of all luck, unless an option names another one
- * @param roundsMax rounds after which it ends at the latest
- * @param summary what to expect, in words; may be empty
+ * @param name the name or path with which the run is replayed
+ * @param agents the initial number of agents
+ * @param places the maximum number of agents, including those that join later; at least {@code agents}
+ * @param fanout peers contacted per round; 0 lets the agents tune it
+ * @param seed the default random seed, which an option can override
+ * @param roundsMax the maximum length of the run
+ * @param summary a human-readable description of the expected outcome; may be empty
  */
 public record Scenario(
         String name,
@@ -42,13 +41,13 @@ public record Scenario(
         List<Fault> faults,
         Expectations expectations,
         String summary) {
-    /** The name of the scenario without a file. */
+    /** The name of the default scenario, which has no file. */
     public static final String UPDATE = "update";
 
-    private static final int FANOUT_USUAL = 3;
-    /** Rounds after which a tree that has formed has elected its leaders, and is quiet. */
+    private static final int FANOUT_DEFAULT = 3;
+    /** Rounds that a preformed tree needs to elect its leaders and settle. */
     private static final int SETTLE_ROUNDS = 15;
-    /** The time between two comparisons of states, if updates spread along a tree. */
+    /** The interval between state comparisons when updates spread along a tree. */
     private static final long QUIET_NANOS = 8_000_000_000L;
 
 
@@ -60,19 +59,19 @@ public record Scenario(
             throw new IllegalArgumentException("fanout " + fanout + ", at most " + roundsMax + " rounds");
         }
         if (topology == Topology.FLAT && faults.stream().anyMatch(Fault::needsTree)) {
-            throw new IllegalArgumentException("leaders or zones in a flat swarm");
+            throw new IllegalArgumentException("there are no leaders or zones in a flat swarm");
         }
         if (network.regions().count() > Ways.REGIONS_MAX
                 && faults.stream()
                         .anyMatch(fault ->
                                 fault instanceof Fault.Loss && !fault.regions().isEmpty())) {
             throw new IllegalArgumentException(
-                    "loss in a region, and more than " + Ways.REGIONS_MAX + " regions in the network");
+                    "loss in a region needs a network of at most " + Ways.REGIONS_MAX + " regions");
         }
         faults = List.copyOf(faults);
     }
 
-    /** Makes a scenario without a summary. */
+    /** Creates a scenario without a summary. */
     public Scenario(
             String name,
             int agents,
@@ -106,7 +105,7 @@ public record Scenario(
                 "");
     }
 
-    /** One update of a random agent, followed until all agents hold it. */
+    /** Returns the default scenario: a random agent writes one update, and the run ends when all agents have it. */
     public static Scenario update(int agents, int fanout, TimingKind timing, double loss) {
         return new Scenario(
                 UPDATE,
@@ -127,12 +126,12 @@ public record Scenario(
     }
 
     private static int roundsMax(int agents, int fanout, double loss) {
-        return Theory.roundsMax(agents, fanout > 0 ? fanout : FANOUT_USUAL, loss);
+        return Theory.roundsMax(agents, fanout > 0 ? fanout : FANOUT_DEFAULT, loss);
     }
 
     /**
-     * Returns the scenario with another number of agents. As many join as before. If a share of the running agents
-     * joins in each round, the number is that at the end.
+     * Returns a copy with a different initial number of agents, and the same number of joins. If the swarm grows by a
+     * share per round, {@code number} is its final size instead.
      */
     public Scenario withAgents(int number) {
         if (faults.stream().anyMatch(fault -> fault instanceof Fault.Join join && join.share() > 0)) {
@@ -157,7 +156,7 @@ public record Scenario(
         return copy.build();
     }
 
-    /** Returns the scenario with these faults only, and with another end. */
+    /** Returns a copy with other faults and another {@code roundsMax}. */
     public Scenario withFaults(List<Fault> others, int end) {
         ScenarioBuilder copy = new ScenarioBuilder(this);
         copy.faults = others;
@@ -165,9 +164,12 @@ public record Scenario(
         return copy.build();
     }
 
-    /** Returns what happens in this scenario among the agents of another one, which have run for a while. */
+    /**
+     * Returns this scenario applied to the running swarm of another, whose size, topology, timing, seed, settings,
+     * latency and regions it adopts.
+     */
     public Scenario among(Scenario others) {
-        Network ways = others.network;
+        Network links = others.network;
         return new Scenario(
                 name,
                 others.agents,
@@ -180,7 +182,7 @@ public record Scenario(
                 Math.max(roundsMax, roundsMax(others.agents, fanout, network.loss())),
                 others.tuning,
                 new Network(
-                        network.loss(), network.duplication(), network.reordering(), ways.latency(), ways.regions()),
+                        network.loss(), network.duplication(), network.reordering(), links.latency(), links.regions()),
                 workload,
                 faults,
                 expectations,
@@ -199,7 +201,7 @@ public record Scenario(
         return copy.build();
     }
 
-    /** Returns the scenario in another topology. In a tree, writes begin when the leaders are elected. */
+    /** Returns a copy with another topology. In a tree, writes are delayed until leaders are elected. */
     public Scenario withTopology(Topology kind) {
         int settle = kind == Topology.HIERARCHICAL && topology == Topology.FLAT ? SETTLE_ROUNDS : 0;
         ScenarioBuilder copy = new ScenarioBuilder(this);
@@ -222,7 +224,7 @@ public record Scenario(
         return copy.build();
     }
 
-    /** Returns the settings of all agents. In a tree, the tree's settings limit what each of them may send. */
+    /** Returns the settings of all agents. In a tree, the send limit comes from the tree's settings. */
     public Settings settings() {
         Settings tuned = tuning.settings(fanout);
         HierarchySettings tree = hierarchy();
@@ -244,21 +246,21 @@ public record Scenario(
         return timing == TimingKind.LOCKSTEP && !network.isLocal();
     }
 
-    /** Returns how many rounds an update may need for one hop, since the way takes time. */
+    /** Returns the number of rounds that one hop can take, given the latency. */
     public int hopRounds() {
         return timing == TimingKind.LOCKSTEP
                 ? 1
                 : (int) (1 + network.usualMostNanos() / settings().gossip().intervalNanos());
     }
 
-    /** Returns whether the same agents run all the time. */
+    /** Returns whether the set of running agents never changes. */
     public boolean steady() {
         return bootstrap == Bootstrap.KNOWN && faults.stream().noneMatch(Fault::changesPopulation);
     }
 
     /**
-     * Returns whether agents at some time miss so many answers that they doubt themselves. That happens if datagrams
-     * are lost, if half of all agents crash, or if members lie.
+     * Returns whether agents may miss enough acknowledgements to doubt their own health (Lifeguard). That happens if
+     * datagrams are lost or delayed, if half of all agents crash, or if members are Byzantine.
      */
     public boolean doubted() {
         double crashes = faults.stream().mapToDouble(this::crashes).sum();
@@ -280,12 +282,12 @@ public record Scenario(
                 : IntStream.range(0, agents).filter(area::contains).count();
     }
 
-    /** Returns the first round from which on there are no more faults. */
+    /** Returns the first round after all faults. */
     public int faultsOver() {
         return faults.stream().mapToInt(Fault::to).max().orElse(0);
     }
 
-    /** Returns the first round from which on there are neither writes nor faults. */
+    /** Returns the round at which all writes and faults have finished. */
     public int calmFrom() {
         return Math.max(faultsOver(), workload.writesAny() ? workload.to() : 0);
     }

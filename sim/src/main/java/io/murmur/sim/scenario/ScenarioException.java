@@ -2,7 +2,7 @@ package io.murmur.sim.scenario;
 
 import java.util.Objects;
 
-/** Says that a scenario cannot be read. It names the file, the place in it, and what was expected there. */
+/** Reports an invalid scenario. The message names the file, the position and what was expected there. */
 public final class ScenarioException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -4,9 +4,9 @@ package io.murmur.sim.scenario;
 import java.util.List;
 import java.util.Map;
 
-/** Reads scenarios from YAML. A key that it does not know is an error, which names the place and what was expected. */
+/** Reads and validates scenario files. Unknown keys and parts without effect are errors. */
 public final class ScenarioReader {
-    /** The scenarios that come with the simulator. */
+    /** The names of the ready scenarios, which are bundled with the simulator. */
     public static final List<String> READY = List.of(
             "calm",
             "lossy-10",
@@ -62,18 +62,17 @@ public final class ScenarioReader {
 
     private ScenarioReader() {}
 
-    /** Reads the ready scenario with a name, with or without {@code .yaml}. If there is none, reads a file. */
+    /** Reads the ready scenario of that name, with or without {@code .yaml}, or else the file at that path. */
     public static Scenario read(String nameOrFile) {
         ScenarioText found = ScenarioText.find("/scenarios/", nameOrFile, READY);
         return parse(found.name(), found.name(), found.text());
     }
 
-    /** Returns the text that {@link #read} reads. */
+    /** Returns the source text of the scenario that {@link #read} would read. */
     public static String text(String nameOrFile) {
         return ScenarioText.find("/scenarios/", nameOrFile, READY).text();
     }
 
-    /** Reads a text. */
     static Scenario parse(String name, String file, String text) {
         Section root = Section.of(YamlNode.parse(file, text));
         if (root.isEmpty()) {
@@ -81,9 +80,9 @@ public final class ScenarioReader {
         }
         try {
             Scenario scenario = ScenarioKeys.ROOT.read(root, Map.of("name", name));
-            List<String> missing = Purpose.missing(scenario, FaultKeys.byListItem(root));
-            if (!missing.isEmpty()) {
-                throw new ScenarioException(file + ": " + String.join("; ", missing));
+            List<String> problems = Purpose.missing(scenario, FaultKeys.byListItem(root));
+            if (!problems.isEmpty()) {
+                throw new ScenarioException(file + ": " + String.join("; ", problems));
             }
             return scenario;
         } catch (IllegalArgumentException impossible) {

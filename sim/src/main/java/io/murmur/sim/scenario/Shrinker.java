@@ -11,13 +11,14 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Makes a scenario that fails as small as it can, while it still fails. It leaves out what is not needed, and halves
- * numbers, as long as that helps. The time between the last event and the end of the run stays, since any run fails that
- * ends too soon. If the run ended before the last event, it still does.
+ * Minimises a failing scenario by removing faults and keys and halving numbers, for as long as it still fails.
+ *
+ * <p>The time between the last event and the end of the run is preserved, because any run fails if it ends too soon. A
+ * run that ended before its last event still does.
  */
 public final class Shrinker {
-    /** These keys say what kind of swarm fails, or how it is judged. They stay as they are. */
-    private static final Set<String> KEPT = Set.of(
+    /** Keys that define the kind of swarm. They are never removed or halved. */
+    private static final Set<String> FIXED_KEYS = Set.of(
             ScenarioKeys.AGENTS.name(),
             ScenarioKeys.PLACES.name(),
             ScenarioKeys.ROUNDS.name(),
@@ -27,35 +28,35 @@ public final class Shrinker {
             "fanout",
             "seed",
             KeyGroup.KIND,
-            FaultKeys.REGION.name()); // without it, the fault is everywhere
+            FaultKeys.REGION.name()); // without it, the fault would affect all regions
 
     private static final int AGENTS_MIN = 2;
 
     private final Predicate<Scenario> fails;
-    private final BooleanSupplier late;
-    private final int calm;
+    private final BooleanSupplier timedOut;
+    private final int tailRounds;
     private ObjectNode tree;
     private Scenario smallest;
 
-    private Shrinker(Scenario failing, Predicate<Scenario> fails, BooleanSupplier late) {
+    private Shrinker(Scenario failing, Predicate<Scenario> fails, BooleanSupplier timedOut) {
         this.fails = fails;
-        this.late = late;
-        this.calm = failing.roundsMax() - failing.calmFrom();
+        this.timedOut = timedOut;
+        this.tailRounds = failing.roundsMax() - failing.calmFrom();
         this.tree = ScenarioKeys.ROOT.write(failing);
-        tree.remove(ScenarioKeys.SUMMARY.name()); // it would speak of faults that are gone
+        tree.remove(ScenarioKeys.SUMMARY.name()); // it would describe faults that have been removed
         this.smallest = failing;
     }
 
     /**
      * Shrinks a scenario.
      *
-     * @param fails runs a scenario, and returns whether it fails in the same way
-     * @param late returns whether no more may be tried
+     * @param fails runs a candidate and returns whether it fails in the same way
+     * @param timedOut returns whether the time budget is exhausted
      */
-    public static Scenario shrink(Scenario failing, Predicate<Scenario> fails, BooleanSupplier late) {
-        Shrinker shrinker = new Shrinker(failing, fails, late);
+    public static Scenario shrink(Scenario failing, Predicate<Scenario> fails, BooleanSupplier timedOut) {
+        Shrinker shrinker = new Shrinker(failing, fails, timedOut);
         boolean smaller = true;
-        while (smaller && !late.getAsBoolean()) {
+        while (smaller && !timedOut.getAsBoolean()) {
             smaller = shrinker.fewerAgents();
             smaller |= shrinker.fewerFaults();
             smaller |= shrinker.fewerRounds();
@@ -65,29 +66,29 @@ public final class Shrinker {
         return shrinker.smallest;
     }
 
-    /** Tries a change. Keeps it if the scenario still fails. */
-    private boolean works(Consumer<ObjectNode> change) {
+    /** Applies a change, and keeps it if the scenario still fails. */
+    private boolean tryChange(Consumer<ObjectNode> change) {
         ObjectNode changed = tree.deepCopy();
         change.accept(changed);
-        if (changed.equals(tree) || late.getAsBoolean()) {
+        if (changed.equals(tree) || timedOut.getAsBoolean()) {
             return false;
         }
         try {
             Scenario scenario = read(changed);
-            if (calm >= 0 && scenario.calmFrom() + calm < scenario.roundsMax()) {
-                changed.put(ScenarioKeys.ROUNDS.name(), scenario.calmFrom() + calm);
+            if (tailRounds >= 0 && scenario.calmFrom() + tailRounds < scenario.roundsMax()) {
+                changed.put(ScenarioKeys.ROUNDS.name(), scenario.calmFrom() + tailRounds);
                 scenario = read(changed);
             }
             int left = scenario.roundsMax() - scenario.calmFrom();
-            boolean fair = calm < 0 ? left < 0 : left >= calm;
-            if (!fair || !fails.test(scenario)) {
+            boolean tailPreserved = tailRounds < 0 ? left < 0 : left >= tailRounds;
+            if (!tailPreserved || !fails.test(scenario)) {
                 return false;
             }
             tree = changed;
             smallest = scenario;
             return true;
-        } catch (ScenarioException impossible) {
-            return false; // for example an expectation that has nothing to check any more
+        } catch (ScenarioException invalid) {
+            return false; // for example, an expectation has nothing left to check
         }
     }
 
@@ -96,24 +97,24 @@ public final class Shrinker {
     }
 
     private boolean fewerAgents() {
-        boolean any = false;
+        boolean shrunk = false;
         for (int less = smallest.agents() / 2; less > 0; less /= 2) {
             int fewer = less;
-            while (smallest.agents() - fewer >= AGENTS_MIN && works(changed -> remove(changed, fewer))) {
-                any = true;
+            while (smallest.agents() - fewer >= AGENTS_MIN && tryChange(changed -> remove(changed, fewer))) {
+                shrunk = true;
             }
         }
-        return any;
+        return shrunk;
     }
 
-    /** Ends a run sooner that ends before its last event anyway. The end of others follows that event. */
+    /** Shortens a run that ends before its last event. For other runs, the end follows that event. */
     private boolean fewerRounds() {
-        boolean any = false;
-        while (calm < 0
-                && works(changed -> changed.put(ScenarioKeys.ROUNDS.name(), Math.max(1, smallest.roundsMax() / 2)))) {
-            any = true;
+        boolean shrunk = false;
+        while (tailRounds < 0
+                && tryChange(changed -> changed.put(ScenarioKeys.ROUNDS.name(), Math.max(1, smallest.roundsMax() / 2)))) {
+            shrunk = true;
         }
-        return any;
+        return shrunk;
     }
 
     private void remove(ObjectNode changed, int agents) {
@@ -123,75 +124,75 @@ public final class Shrinker {
         }
     }
 
-    /** Leaves out many faults at once, then fewer, then single ones. */
+    /** Removes faults in chunks of decreasing size. */
     private boolean fewerFaults() {
-        boolean any = false;
-        for (int many = faults(tree).size(); many > 0; many /= 2) {
-            for (int from = Math.max(0, faults(tree).size() - many); from >= 0; from -= many) {
+        boolean shrunk = false;
+        for (int chunk = faults(tree).size(); chunk > 0; chunk /= 2) {
+            for (int from = Math.max(0, faults(tree).size() - chunk); from >= 0; from -= chunk) {
                 int first = from;
-                int size = many;
-                any |= works(changed -> {
+                int size = chunk;
+                shrunk |= tryChange(changed -> {
                     for (int i = 0; i < size && first < faults(changed).size(); i++) {
                         faults(changed).remove(first);
                     }
                 });
             }
         }
-        return any;
+        return shrunk;
     }
 
     private static ArrayNode faults(ObjectNode scenario) {
         return scenario.withArray(FaultKeys.KEY.name());
     }
 
-    /** Leaves out single keys, those of inner values after the values themselves. */
+    /** Removes single keys, and descends into those that cannot be removed. */
     private boolean fewerKeys(JsonNode node, List<String> path) {
-        boolean any = false;
+        boolean shrunk = false;
         for (String name : names(node)) {
-            if (KEPT.contains(name)) {
+            if (FIXED_KEYS.contains(name)) {
                 continue;
             }
             List<String> inner = append(path, name);
-            boolean gone = works(changed -> {
-                if (at(changed, path) instanceof ObjectNode holder) {
-                    holder.remove(name);
+            boolean removed = tryChange(changed -> {
+                if (at(changed, path) instanceof ObjectNode parent) {
+                    parent.remove(name);
                 }
             });
-            any |= gone;
-            if (!gone) {
-                any |= fewerKeys(node.path(name), inner);
+            shrunk |= removed;
+            if (!removed) {
+                shrunk |= fewerKeys(node.path(name), inner);
             }
         }
         for (int i = 0; node.isArray() && i < node.size(); i++) {
-            any |= fewerKeys(node.get(i), append(path, Integer.toString(i)));
+            shrunk |= fewerKeys(node.get(i), append(path, Integer.toString(i)));
         }
-        return any;
+        return shrunk;
     }
 
-    /** Halves whole numbers, but for those of settings and expectations. */
+    /** Halves integers, except under {@code settings} and {@code expectations}. */
     private boolean lowerNumbers(JsonNode node, List<String> path) {
-        boolean any = false;
+        boolean shrunk = false;
         for (String name : names(node)) {
-            boolean judges =
+            boolean fixed =
                     name.equals(ExpectationKeys.EXPECTATIONS.name()) || name.equals(ScenarioKeys.SETTINGS.name());
-            if (KEPT.contains(name) || judges) {
+            if (FIXED_KEYS.contains(name) || fixed) {
                 continue;
             }
             List<String> inner = append(path, name);
             while (at(tree, inner).isIntegralNumber()
-                    && works(changed -> {
-                        if (at(changed, path) instanceof ObjectNode holder) {
-                            holder.put(name, holder.path(name).asInt() / 2);
+                    && tryChange(changed -> {
+                        if (at(changed, path) instanceof ObjectNode parent) {
+                            parent.put(name, parent.path(name).asInt() / 2);
                         }
                     })) {
-                any = true;
+                shrunk = true;
             }
-            any |= lowerNumbers(node.path(name), inner);
+            shrunk |= lowerNumbers(node.path(name), inner);
         }
         for (int i = 0; node.isArray() && i < node.size(); i++) {
-            any |= lowerNumbers(node.get(i), append(path, Integer.toString(i)));
+            shrunk |= lowerNumbers(node.get(i), append(path, Integer.toString(i)));
         }
-        return any;
+        return shrunk;
     }
 
     private static List<String> names(JsonNode node) {

@@ -1,6 +1,6 @@
 package io.murmur.sim.scenario;
 
-/** The structure of a swarm. */
+/** The topology of a swarm. */
 public enum Topology {
     /** Every agent knows every other one. */
     FLAT,

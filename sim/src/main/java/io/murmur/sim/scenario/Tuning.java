@@ -7,16 +7,16 @@ import io.murmur.protocol.agent.Settings;
 import io.murmur.protocol.gossip.GossipSettings;
 
 /**
- * The settings that differ from those for a local network.
+ * Overrides of the agents' LAN defaults. A value of 0 keeps the default.
  *
- * @param tombstoneMillis how long a deleted key is remembered, in milliseconds; 0 for the default
- * @param newsMax writes that may wait to be passed on before more are refused; 0 for the default
- * @param payloadsMax datagrams with entries that an agent of a tree may send in an interval; 0 for the default
- * @param datagramsMax datagrams of any kind that it may send; 0 for the default
- * @param groupMax members that a group of a tree may have; its least size is a quarter of that; 0 for the default
+ * @param tombstoneMillis how long tombstones are retained
+ * @param newsMax the maximum number of unsent writes before further ones are rejected
+ * @param payloadsMax in a tree, the maximum number of datagrams with entries that an agent sends per interval
+ * @param datagramsMax in a tree, the maximum number of datagrams of any kind that an agent sends per interval
+ * @param groupMax the maximum size of a group; the minimum is a quarter of it
  */
 public record Tuning(long tombstoneMillis, int newsMax, int payloadsMax, int datagramsMax, int groupMax) {
-    /** No setting differs. */
+    /** No overrides. */
     public static final Tuning NONE = new Tuning(0, 0, 0, 0, 0);
 
     private static final long MILLI = 1_000_000L;

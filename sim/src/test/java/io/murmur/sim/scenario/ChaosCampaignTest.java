@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Random faults of all kinds at once, with many seeds. */
+/** Runs random faults of all kinds with many seeds. */
 @Tag("campaign")
 class ChaosCampaignTest {
     private static final int SEEDS = Integer.getInteger("campaign.seeds", 20);
 
     @ParameterizedTest
     @CsvSource({"0.1, LOCKSTEP", "0.4, LOCKSTEP", "0.1, NETWORK"})
-    void everySwarmGetsOverIt(double strength, TimingKind timing) {
+    void theSwarmRecoversWithEverySeed(double strength, TimingKind timing) {
         Scenario calm = Chaos.calm(12, 3, timing, 0);
         List<String> failed = LongStream.rangeClosed(1, SEEDS)
                 .parallel()

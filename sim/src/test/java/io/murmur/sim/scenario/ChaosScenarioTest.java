@@ -12,19 +12,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Chaos is random, as strong as asked for, and the same for the same seed. */
+/** Chaos has the requested strength and is reproducible from its seed. */
 class ChaosScenarioTest {
     private static final Scenario CALM = Chaos.calm(20, 3, TimingKind.LOCKSTEP, 0);
 
     @Test
-    void theSeedDecidesWhatGoesWrong() {
+    void theSeedDeterminesTheFaults() {
         assertEquals(Chaos.in(CALM, 0.1, 4), Chaos.in(CALM, 0.1, 4));
         assertNotEquals(Chaos.in(CALM, 0.1, 4), Chaos.in(CALM, 0.1, 5));
     }
 
     @ParameterizedTest
     @ValueSource(doubles = {0.05, 0.3, 1})
-    void eachKindHasItsShareOfTheTimeAndOfTheAgents(double strength) {
+    void sleepFaultsGetTheRequestedShareOfTimeAndAgents(double strength) {
         for (long seed = 1; seed <= 20; seed++) {
             List<Fault.Sleep> sleeps = Chaos.in(CALM, strength, seed).faults().stream()
                     .filter(Fault.Sleep.class::isInstance)
@@ -39,7 +39,7 @@ class ChaosScenarioTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void theSwarmGetsOverIt(long seed) {
+    void theSwarmRecoversFromChaos(long seed) {
         Scenario chaos = Chaos.in(CALM, 0.2, seed);
         assertEquals(
                 List.of(),

@@ -42,7 +42,7 @@ class DeterminismScenarioTest {
                 "duplicates-and-reordering",
                 "delete-and-collect"
             })
-    void soDoesARunUnderFaults(String name) {
+    void aRunWithFaultsDependsOnItsSeedAlone(String name) {
         assertDeterministic(ScenarioReader.read(name));
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Faults do what they say, to as many agents as they say. */
+/** Each kind of fault has its documented effect on the requested number of agents. */
 class FaultKindsScenarioTest {
     private static Scenario parse(String text) {
         return ScenarioReader.parse("test", "test.yaml", text);
@@ -47,7 +47,7 @@ class FaultKindsScenarioTest {
     }
 
     @Test
-    void asManyAgentsCrashAsWereAskedFor() {
+    void exactlyTheRequestedNumberOfAgentsCrash() {
         Set<Long> dead = ConcurrentHashMap.newKeySet();
         Scenario half = parse("""
                 agents: 200
@@ -66,9 +66,9 @@ class FaultKindsScenarioTest {
         assertEquals(100, dead.size());
     }
 
-    /** Liars call others dead, alter entries, and claim roots. Everybody sees through it in the end. */
+    /** Byzantine agents declare others dead, alter entries and claim false roots. */
     @Test
-    void liesAreToldAndRefusedAndForgotten() {
+    void theSwarmRejectsByzantineClaimsAndRecovers() {
         Result result = Simulation.play(parse("""
                 agents: 20
                 roundsMax: 200
@@ -83,7 +83,7 @@ class FaultKindsScenarioTest {
 
     /** Agents 0 to 2 and 6 to 8 are in Europe. */
     @Test
-    void aFaultStrikesOnlyTheRegionThatItNames() {
+    void aRegionalFaultAffectsOnlyItsRegion() {
         Set<Integer> left = new ConcurrentSkipListSet<>();
         Result result = Simulation.play(
                 parse("""
@@ -105,7 +105,7 @@ class FaultKindsScenarioTest {
         assertTrue(result.rounds().p50() < 8 && result.rounds().p100() >= 8, result.rounds()::toString);
     }
 
-    /** Nobody hears of the write before all machines sleep, so only one that sleeps holds it. */
+    /** No peer receives the write before all machines sleep, so only a sleeping agent has it. */
     @Test
     void aWriteIsNotLostWhileItsHolderSleeps() {
         Result result = Simulation.play(parse("""
@@ -121,9 +121,9 @@ class FaultKindsScenarioTest {
     }
 
     /**
-     * All agents crash at once, when everybody holds every write. What they find on their disks is all that is left.
+     * Crashes all agents after every write has spread, so that only what is on their disks survives.
      *
-     * @param disks what is wrong with the disks
+     * @param disks an additional disk fault, or an empty string
      */
     private static long lostByACrashOfAll(String disks) {
         Result result = Simulation.play(parse("""
@@ -138,15 +138,15 @@ class FaultKindsScenarioTest {
     }
 
     @Test
-    void nothingIsKeptOnAFullDisk() {
+    void nothingIsSavedToAFullDisk() {
         assertEquals(0, lostByACrashOfAll(""));
         assertEquals(5, lostByACrashOfAll("  - {kind: disk, from: 5, to: 30, count: 5}"));
-        assertEquals(0, lostByACrashOfAll("  - {kind: disk, from: 5, to: 12, count: 5}"), "it had room again in time");
+        assertEquals(0, lostByACrashOfAll("  - {kind: disk, from: 5, to: 12, count: 5}"), "space was freed before the crash");
     }
 
-    /** The others count a sleeping machine as dead. A slow one answers late, but in time. */
+    /** A slow agent responds late, but before it is declared dead. */
     @Test
-    void aMachineThatSleepsIsTakenForDeadAndASlowOneIsNot() {
+    void aSleepingAgentIsDeclaredDeadButASlowOneIsNot() {
         assertTrue(deathsOfLivingAgents("sleep") > 0);
         assertEquals(0, deathsOfLivingAgents("slow"));
     }

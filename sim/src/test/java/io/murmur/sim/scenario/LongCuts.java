@@ -6,25 +6,27 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A small swarm of which a part is cut off for longer than deletions are remembered, while on either side agents join,
- * leave, crash and start again, as a seed has it.
+ * Generates small swarms that are partitioned for longer than tombstones are retained, while agents on both sides join,
+ * leave, crash and restart.
  */
 final class LongCuts {
     private static final int RETENTION_ROUNDS = 155;
     private static final long MILLIS_PER_ROUND = 200;
     private static final int CUT_FROM = 10;
-    /** After the cut: both sides find each other, agree, and wait for a retention before they collect. */
+    /**
+     * Time after the partition for both sides to reconnect, converge and wait one retention period before collecting.
+     */
     private static final int CALM_ROUNDS = 600;
 
-    /** All hold what any of them holds. That nobody drops what was not deleted is an invariant. */
-    private static final Expectations ALL_IS_THERE =
+    /** All agents converge. An invariant checks that no agent drops a key that was not deleted. */
+    private static final Expectations CONVERGED =
             new Expectations(true, 0, 0, false, 0, CALM_ROUNDS, 0, 0, 0, 0, 0, true);
 
     private LongCuts() {}
 
     static Scenario of(long seed) {
         Random random = new Random(seed);
-        random.nextLong(); // the first numbers of neighbouring seeds are much alike
+        random.nextLong(); // the first outputs of adjacent seeds are correlated
         int agents = 4 + random.nextInt(9);
         int length = RETENTION_ROUNDS + random.nextInt(2 * RETENTION_ROUNDS);
         double share = 0.1 + 0.4 * random.nextDouble();
@@ -48,10 +50,10 @@ final class LongCuts {
                 Network.LAN.withLoss(loss),
                 new Workload(0, CUT_FROM + RETENTION_ROUNDS, 1, 20, 300, 0.3),
                 faults,
-                ALL_IS_THERE);
+                CONVERGED);
     }
 
-    /** Changes which agents run. */
+    /** Returns a random membership change. */
     private static Fault change(Random random, int round) {
         int count = 1 + random.nextInt(3);
         return switch (random.nextInt(5)) {

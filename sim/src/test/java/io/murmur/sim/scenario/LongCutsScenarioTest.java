@@ -11,11 +11,11 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** No update is lost through a long cut, even if agents join, leave, restart or are replaced meanwhile. */
+/** A long partition loses no update, even if agents join, leave, restart or are replaced during it. */
 class LongCutsScenarioTest {
     private static final int MANY = Integer.getInteger("campaign.cuts", 1_000);
 
-    /** All agents of the cut-off part had stopped when they started again: only their disks know which members to wait for. */
+    /** With this seed all agents of one side are down at once, so only their disks record which members to wait for. */
     private static final long ALL_OF_ONE_PART_RESTART = 766;
 
     private static void assertNothingIsLost(LongStream seeds, LongFunction<Scenario> scenario) {
@@ -28,24 +28,24 @@ class LongCutsScenarioTest {
     }
 
     @Test
-    void nothingIsLostWhoeverComesAndGoesMeanwhile() {
+    void nothingIsLostDespiteChurn() {
         assertNothingIsLost(LongStream.rangeClosed(1, 10), LongCuts::of);
     }
 
     @Test
-    void nothingIsLostWhereAllAgentsOfOnePartStartAgain() {
+    void nothingIsLostIfAnEntireSideRestarts() {
         assertNothingIsLost(LongStream.of(ALL_OF_ONE_PART_RESTART), LongCuts::of);
     }
 
     @Tag("campaign")
     @Test
-    void norIsAnythingInManyRuns() {
+    void nothingIsLostDespiteChurnWithManySeeds() {
         assertNothingIsLost(LongStream.rangeClosed(1, MANY), LongCuts::of);
     }
 
     @Tag("campaign")
     @Test
-    void norWhereMostAgentsAreReplacedMeanwhile() {
+    void nothingIsLostIfMostAgentsAreReplaced() {
         Scenario scenario = ScenarioReader.read("replaced-while-parted");
         assertNothingIsLost(LongStream.rangeClosed(1, MANY), _ -> scenario);
     }

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Two of six live on. With hardly anybody to answer they doubt themselves and probe less often, as Lifeguard has it: the last of
- * the dead are found after up to 110 rounds, not 60.
+ * Two of six agents survive. Few of their probes are acknowledged, so Lifeguard slows them down: detecting the last
+ * crash takes up to 110 rounds instead of 60.
  */
 class MostCrashScenarioTest {
     private static final Scenario SCENARIO = ScenarioReader.parse("most-crash", "most-crash.yaml", """
@@ -28,7 +28,7 @@ class MostCrashScenarioTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 2, 3, 4, 5, 6})
-    void thoseWhoLiveFindAllTheDeadInTime(long seed) {
+    void theSurvivorsDetectAllCrashesInTime(long seed) {
         assertEquals(
                 List.of(),
                 Simulation.play(SCENARIO, new Options(seed, 1, 0), Progress.UNSEEN)

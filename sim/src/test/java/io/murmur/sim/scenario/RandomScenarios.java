@@ -12,29 +12,29 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Anything that may befall a small swarm, in any order and all at once, and then calm. */
+/** Generates small swarms with arbitrary overlapping faults, followed by a recovery period. */
 final class RandomScenarios {
     private static final long MILLI = 1_000_000L;
-    private static final int STORM_ROUNDS = 60;
+    private static final int FAULT_ROUNDS = 60;
     private static final int KINDS = 12;
 
     private static final List<String> REGIONS = List.of("east", "west", "south");
-    /** Where faults strike; half of them strike anywhere. */
-    private static final List<List<String>> PLACES =
+    /** The regions of a fault. Half of the faults affect all regions. */
+    private static final List<List<String>> FAULT_REGIONS =
             List.of(List.of(), List.of(), List.of("east"), List.of("east", "west"));
 
-    /** The least retention: what was deleted in the storm is collected in the calm. */
+    /** The minimum retention, so that tombstones are collected during recovery. */
     private static final long RETENTION_MILLIS =
             Math.ceilDiv(Settings.retentionNanosMin(GossipSettings.lan(), MembershipSettings.lan()), MILLI);
-    /** After the last fault: the dead are looked for every 25 rounds, and lost ones found again by luck. */
-    private static final int CALM_ROUNDS = 600;
+    /** Rounds after the last fault. Dead members are retried every 25 rounds, and lost ones rediscovered at random. */
+    private static final int RECOVERY_ROUNDS = 600;
 
-    /** Everything written arrives, the dead are known and the living too, and no write is lost without a word. */
-    private static final Expectations ALL_IS_WELL =
-            new Expectations(true, 0, 0, false, CALM_ROUNDS, CALM_ROUNDS, 0, 0, 0, 0, 0, true);
-    /** As well, where nobody stays dead: every deletion is collected, and for a while no deleted key comes back. */
-    private static final Expectations ALL_IS_GONE =
-            new Expectations(true, 0, 0, false, CALM_ROUNDS, CALM_ROUNDS, CALM_ROUNDS, CALM_ROUNDS / 4, 0, 0, 0, true);
+    /** All writes arrive, membership converges, and no write is dropped silently. */
+    private static final Expectations RECOVERED =
+            new Expectations(true, 0, 0, false, RECOVERY_ROUNDS, RECOVERY_ROUNDS, 0, 0, 0, 0, 0, true);
+    /** If no member stays dead, every tombstone is also collected and no deleted key reappears. */
+    private static final Expectations COLLECTED =
+            new Expectations(true, 0, 0, false, RECOVERY_ROUNDS, RECOVERY_ROUNDS, RECOVERY_ROUNDS, RECOVERY_ROUNDS / 4, 0, 0, 0, true);
 
     private RandomScenarios() {}
 
@@ -66,9 +66,9 @@ final class RandomScenarios {
             List<Fault> faults) {
         boolean collects = seed % 3 == 0;
         Tuning tuning = new Tuning(collects ? RETENTION_MILLIS : 0, 0, 0, 0, 0);
-        int roundsMax = STORM_ROUNDS + 2 * CALM_ROUNDS;
+        int roundsMax = FAULT_ROUNDS + 2 * RECOVERY_ROUNDS;
         List<Fault> possible = faults.stream()
-                .filter(fault -> !collects || !(fault instanceof Fault.Lie)) // a false watermark can end old entries
+                .filter(fault -> !collects || !(fault instanceof Fault.Lie)) // a false watermark can drop old entries
                 .toList();
         return new Scenario(
                 "random",
@@ -84,11 +84,11 @@ final class RandomScenarios {
                 network,
                 workload,
                 possible,
-                collects && faults.stream().noneMatch(RandomScenarios::buries) ? ALL_IS_GONE : ALL_IS_WELL);
+                collects && faults.stream().noneMatch(RandomScenarios::leavesDeadMembers) ? COLLECTED : RECOVERED);
     }
 
-    /** Whether a member may count as dead for good: one that never was, or one that left and was not heard. */
-    private static boolean buries(Fault fault) {
+    /** Returns whether a member may stay dead: it crashed, never existed, or left unnoticed. */
+    private static boolean leavesDeadMembers(Fault fault) {
         return fault instanceof Fault.Crash || fault instanceof Fault.Hostile || fault instanceof Fault.Leave;
     }
 
@@ -112,8 +112,8 @@ final class RandomScenarios {
     }
 
     private static Arbitrary<Fault> fault() {
-        Arbitrary<Integer> from = Arbitraries.integers().between(2, STORM_ROUNDS / 2);
-        Arbitrary<Integer> length = Arbitraries.integers().between(1, STORM_ROUNDS / 2);
+        Arbitrary<Integer> from = Arbitraries.integers().between(2, FAULT_ROUNDS / 2);
+        Arbitrary<Integer> length = Arbitraries.integers().between(1, FAULT_ROUNDS / 2);
         return Combinators.combine(
                         Arbitraries.integers().between(0, KINDS - 1),
                         from,
@@ -121,7 +121,7 @@ final class RandomScenarios {
                         share(0.5),
                         Arbitraries.integers().between(1, 20),
                         Arbitraries.of(true, false),
-                        Arbitraries.of(PLACES))
+                        Arbitraries.of(FAULT_REGIONS))
                 .as(RandomScenarios::fault);
     }
 

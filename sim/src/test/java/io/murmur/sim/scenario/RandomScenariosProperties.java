@@ -14,7 +14,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 
-/** Whatever happens to a swarm, no invariant breaks, and once it is over the swarm is one again. */
+/** No combination of faults violates an invariant, and the swarm converges afterwards. */
 @Tag("slow")
 class RandomScenariosProperties {
     @Provide
@@ -26,7 +26,7 @@ class RandomScenariosProperties {
         return Simulation.play(scenario, new Options(scenario.seed(), threads, shardSize), Progress.UNSEEN);
     }
 
-    private static void assertWell(Scenario scenario) {
+    private static void assertPasses(Scenario scenario) {
         Result result = play(scenario, 1, 0);
         assertTrue(result.passed(), () -> result.violations() + " after " + result.elapsedRounds() + " rounds");
     }
@@ -39,13 +39,13 @@ class RandomScenariosProperties {
 
     @Property(tries = 25)
     void everySwarmRecovers(@ForAll("scenarios") Scenario scenario) {
-        assertWell(scenario);
+        assertPasses(scenario);
     }
 
-    /** An agent that misses acknowledgements in a partition probes less often for a while after it. */
+    /** An agent that misses acknowledgements during a partition probes less often for a while afterwards. */
     @Example
-    void theDeadAreSeenDeadAfterAPartitionAsWell() {
-        assertWell(ScenarioReader.parse("parted", "parted.yaml", """
+    void crashesAreDetectedAfterAPartition() {
+        assertPasses(ScenarioReader.parse("parted", "parted.yaml", """
                 agents: 8
                 places: 13
                 fanout: 0
@@ -63,10 +63,10 @@ class RandomScenariosProperties {
                 """));
     }
 
-    /** Long after the last fault, but datagrams are lost: an agent is declared dead, and has refuted it a round later. */
+    /** Long after the last fault, packet loss gets an agent declared dead. It refutes that a round later. */
     @Example
-    void anAgentBuriedAnewMayTakeAsLongToRefuteIt() {
-        assertWell(ScenarioReader.parse("lossy", "lossy.yaml", """
+    void aLateFalseDeathHasTimeToBeRefuted() {
+        assertPasses(ScenarioReader.parse("lossy", "lossy.yaml", """
                 agents: 25
                 places: 30
                 bootstrap: seeds
@@ -90,13 +90,13 @@ class RandomScenariosProperties {
 
     @Tag("campaign")
     @Property(tries = 1_000)
-    void everySwarmOfManyRecovers(@ForAll("scenarios") Scenario scenario) {
-        assertWell(scenario);
+    void aThousandSwarmsRecover(@ForAll("scenarios") Scenario scenario) {
+        assertPasses(scenario);
     }
 
     @Tag("campaign")
     @Property(tries = 100)
-    void everyRunOfManyDependsOnItsSeedAlone(@ForAll("scenarios") Scenario scenario) {
+    void aHundredRunsDependOnTheirSeedsAlone(@ForAll("scenarios") Scenario scenario) {
         assertDeterministic(scenario);
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("campaign")
 class ReadyScenariosCampaignTest {
-    /** Of each scenario: {@code mvn -Pcampaign -Dcampaign.seeds=100} for more. */
+    /** Seeds per scenario. Raise it with {@code mvn -Pcampaign -Dcampaign.seeds=100}. */
     private static final int SEEDS = Integer.getInteger("campaign.seeds", 20);
 
     static List<String> ready() {
@@ -56,7 +56,7 @@ class ReadyScenariosCampaignTest {
         "tree-leaders-crash-30, 100000",
         "tree-zone-cut, 100000"
     })
-    void soDoTheyInLargerSwarms(String name, int agents) {
+    void everyInvariantAndExpectationHoldsInLargerSwarms(String name, int agents) {
         Scenario scenario = ScenarioReader.read(name).withAgents(agents);
         Result result = Simulation.play(scenario, new Options(scenario.seed(), 2, 0), Progress.UNSEEN);
         assertTrue(

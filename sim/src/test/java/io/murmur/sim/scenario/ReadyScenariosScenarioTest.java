@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The scenarios that ship, each with its own seed. The campaign has more seeds, also those that once failed. */
+/** Runs each ready scenario with its own seed. The campaign runs more seeds, including those that once failed. */
 @Tag("slow")
 class ReadyScenariosScenarioTest {
-    /** These take a third of the time of all, so only the campaign plays them. */
+    /** These take a third of the total time, so only the campaign runs them. */
     private static final List<String> LONG = List.of("tree-labelled-regions", "tree-distant-regions", "tree-halves");
 
     static List<String> ready() {
@@ -41,9 +41,9 @@ class ReadyScenariosScenarioTest {
                         + scenario.seed() + "; " + result.violations());
     }
 
-    /** Several that return at once agree with each other first, and drop at different times what was deleted. */
+    /** Agents that restart together synchronise with each other first, and drop deleted keys at different times. */
     @Test
-    void thoseWhoReturnTogetherBringNothingDeadBack() {
+    void agentsThatRestartTogetherDoNotResurrectDeletedKeys() {
         for (long seed : new long[] {6, 65, 90}) {
             Result result = Simulation.play(
                     ScenarioReader.read("delete-and-collect"), new Options(seed, 2, 0), Progress.UNSEEN);
@@ -51,22 +51,22 @@ class ReadyScenariosScenarioTest {
         }
     }
 
-    /** Else that no write is lost would say nothing of the refused ones. */
+    /** Without rejections, the scenario's {@code noWriteLost} would check nothing. */
     @Test
-    void busyWritersAreRefused() {
+    void busyWritersAreRejected() {
         Scenario busy = ScenarioReader.read("busy-writers");
-        AtomicLong refused = new AtomicLong();
+        AtomicLong rejected = new AtomicLong();
         Simulation.play(
                 busy, new Options(busy.seed(), 2, 0), Progress.UNSEEN, (first, count) -> (agent, nowNanos, event) -> {
                     if (event instanceof Event.WriteRefused) {
-                        refused.incrementAndGet();
+                        rejected.incrementAndGet();
                     }
                 });
-        assertTrue(refused.get() > 0, "nobody was");
+        assertTrue(rejected.get() > 0, "no write was rejected");
     }
 
     @Test
-    void aNetworkCutForGoodIsReported() {
+    void aPermanentPartitionIsReported() {
         Scenario cut = ScenarioReader.parse("cut", "cut.yaml", """
                 agents: 50
                 timing: network
@@ -84,7 +84,7 @@ class ReadyScenariosScenarioTest {
         assertTrue(broken.contains("convergedWithinRounds"), broken::toString);
     }
 
-    /** A zone that is cut off for good holds nothing of what is written beyond it. */
+    /** A zone that stays partitioned receives nothing that is written outside it. */
     @Test
     void anUpdateThatDoesNotReachAllLiveAgentsInTimeIsReported() {
         Result result =
@@ -104,9 +104,9 @@ class ReadyScenariosScenarioTest {
                 result.violations().stream().map(each -> each.invariant()).toList());
     }
 
-    /** Nobody has heard of it when all end. */
+    /** All agents crash before any peer has received the update. */
     @Test
-    void anUpdateThatDiesWithThoseWhoHoldItIsReported() {
+    void anUpdateLostWithItsHoldersIsReported() {
         Result result =
                 Simulation.play(ScenarioReader.parse("dies", "dies.yaml", """
                 agents: 1000
@@ -126,7 +126,7 @@ class ReadyScenariosScenarioTest {
     }
 
     @Test
-    void inATreeEverybodyKnowsWhoOfItsGroupIsDead() {
+    void inATreeEveryAgentDetectsTheCrashesInItsGroup() {
         Scenario scenario = ScenarioReader.parse("dead", "dead.yaml", """
                 agents: 1000
                 topology: hierarchical
@@ -146,14 +146,14 @@ class ReadyScenariosScenarioTest {
     }
 
     @Test
-    void bothTimingsAreThere() {
+    void readyScenariosCoverBothTimings() {
         List<TimingKind> timings =
                 ready().stream().map(name -> ScenarioReader.read(name).timing()).toList();
         assertTrue(timings.containsAll(List.of(TimingKind.values())));
     }
 
     @Test
-    void aRunThatEndsWhenAllHoldTheUpdateIsTheSameUntilThen() {
+    void stoppingAtFullDeliveryDoesNotChangeTheRounds() {
         Scenario lossy = ScenarioReader.read("tree-lossy-5");
         Result quiet = Simulation.play(lossy, new Options(1, 2, 0), Progress.UNSEEN);
         Result held = Simulation.play(lossy, new Options(1, 2, 0, Options.End.HELD), Progress.UNSEEN);

@@ -12,12 +12,12 @@ import io.murmur.sim.run.Simulation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each way between two regions may lose and delay datagrams in its own way. */
+/** Each link between two regions can have its own loss and latency. */
 class RegionsScenarioTest {
     private static final int DATAGRAMS = 20_000;
     private static final long MILLI = 1_000_000L;
 
-    /** Ten agents of each region in a row: 0 is in Europe, 10 in America and 20 in Asia. */
+    /** Regions have blocks of ten agents: agent 0 is in Europe, 10 in America and 20 in Asia. */
     private static final Scenario WORLD = ScenarioReader.parse("world", "world.yaml", """
             agents: 30
             timing: network
@@ -50,7 +50,7 @@ class RegionsScenarioTest {
     }
 
     @Test
-    void aWayLosesWhatItLosesBesideTheRest() {
+    void linkLossCompoundsWithNetworkLoss() {
         assertEquals(0.55, lost(0, 10), 0.02);
         assertEquals(0.55, lost(10, 0), 0.02);
         assertEquals(0.1, lost(10, 20), 0.02);
@@ -58,7 +58,7 @@ class RegionsScenarioTest {
     }
 
     @Test
-    void theWayBackMayTakeAnotherTime() {
+    void latencyCanBeAsymmetric() {
         assertEquals(90, millis(10, 20));
         assertEquals(40, millis(20, 10));
         assertEquals(40, millis(0, 10));
@@ -66,19 +66,19 @@ class RegionsScenarioTest {
     }
 
     @Test
-    void agentsTellTheNameOfTheirRegion() {
+    void labelledAgentsUseTheirRegionAsTheirZone() {
         assertEquals(new Zone("america"), WORLD.network().regions().zone(10));
     }
 
     @Test
-    void anUpdateCrossesThem() {
+    void anUpdateReachesAllRegions() {
         Result result = Simulation.play(WORLD, new Options(1, 2, 0), Progress.UNSEEN);
         assertTrue(result.passed(), () -> result.violations().toString());
     }
 
-    /** An update needs several rounds for each hop then. All agree later, but that is no fault of theirs. */
+    /** Each hop takes several rounds, and the convergence invariant must allow for that. */
     @Test
-    void aLongWayIsNoViolation() {
+    void highLatencyIsNotAViolation() {
         Scenario far = ScenarioReader.parse("far", "far.yaml", """
                 agents: 100
                 timing: network

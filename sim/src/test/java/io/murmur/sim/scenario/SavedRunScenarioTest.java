@@ -18,19 +18,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A run that is saved in its middle and goes on ends as the one that was never interrupted. */
+/** A run that is saved halfway and resumed has the same result as an uninterrupted one. */
 @Tag("slow")
 class SavedRunScenarioTest {
     private static final String VERSION = "test";
 
     @TempDir
-    Path folder;
+    Path directory;
 
     static List<String> ready() {
         return ScenarioReader.READY;
     }
 
-    /** Flat and in a tree, in both timings, while faults last. */
+    /** Covers both topologies and both timings, saved during a fault. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -44,31 +44,31 @@ class SavedRunScenarioTest {
                 "sleeping-machines",
                 "tree-leaders-crash"
             })
-    void endsTheSameWithFaults(String name) {
-        endsTheSame(name);
+    void aRunResumedDuringAFaultHasTheSameResult(String name) {
+        aResumedRunHasTheSameResult(name);
     }
 
     @Tag("campaign")
     @ParameterizedTest
     @MethodSource("ready")
-    void endsTheSame(String name) {
+    void aResumedRunHasTheSameResult(String name) {
         Scenario scenario = ScenarioReader.read(name);
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         int middle = 1 + scenario.calmFrom() / 2;
-        Result whole = Simulation.play(
+        Result uninterrupted = Simulation.play(
                 scenario,
                 new Options(scenario.seed(), 1, 64),
                 Progress.UNSEEN,
                 new Checkpointer(file, VERSION, middle));
         SavedRun saved = SavedRun.open(file, VERSION);
         assertEquals(middle, saved.head().round());
-        int threads = scenario.timing() == TimingKind.LOCKSTEP ? 2 : 1; // they would meet thousands of times a second
-        Result rest = Simulation.resume(
+        int threads = scenario.timing() == TimingKind.LOCKSTEP ? 2 : 1; // network timing has thousands of barriers a second
+        Result resumed = Simulation.resume(
                 saved, null, new Options(scenario.seed(), threads, 64), Progress.UNSEEN, Checkpointer.none());
-        assertTrue(whole.elapsedRounds() > middle, "nothing was left to do");
-        assertEquals(whole.runHash(), rest.runHash());
-        assertEquals(whole.updates(), rest.updates());
-        assertEquals(whole.aftermath(), rest.aftermath());
-        assertEquals(whole.violations(), rest.violations());
+        assertTrue(uninterrupted.elapsedRounds() > middle, "nothing was left to do");
+        assertEquals(uninterrupted.runHash(), resumed.runHash());
+        assertEquals(uninterrupted.updates(), resumed.updates());
+        assertEquals(uninterrupted.aftermath(), resumed.aftermath());
+        assertEquals(uninterrupted.violations(), resumed.violations());
     }
 }

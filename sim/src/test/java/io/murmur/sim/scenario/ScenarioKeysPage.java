@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Makes the tables of {@code docs/guides/simulator.md} that have every key of a scenario. */
+/** Generates the tables of scenario keys in {@code docs/reference/scenarios.md}. */
 final class ScenarioKeysPage {
     private final StringBuilder page = new StringBuilder();
 
@@ -32,8 +32,8 @@ final class ScenarioKeysPage {
     private void part(Key<?> part) {
         if (!part.help().kinds().isEmpty()) {
             heading(
-                    "A `" + part.name() + "` has a `kind` and its keys.",
-                    "| kind | key | default | range | what it is |");
+                    "A `" + part.name() + "` has a `kind`, which selects its other keys.",
+                    "| kind | key | default | range | description |");
             part.help().kinds().forEach(this::kind);
         } else {
             table("`" + part.name() + "`: " + part.help().meaning() + ".", "", part.help().keys());
@@ -41,9 +41,9 @@ final class ScenarioKeysPage {
     }
 
     private void faults() {
-        table("`faults`: what goes wrong. It is a list, and each fault has a time and a `kind`.", "", FaultKeys.TIMING);
+        table("`faults`: a list of faults. Each has a `kind`, and these keys schedule it.", "", FaultKeys.TIMING);
         page.append('\n');
-        heading("", "| kind | key | default | range | what it is |");
+        heading("", "| kind | key | default | range | description |");
         FaultKeys.KINDS.forEach(this::kind);
     }
 
@@ -54,22 +54,22 @@ final class ScenarioKeysPage {
         kind.keys().stream().filter(key -> !times.contains(key)).forEach(key -> row("| ", key));
     }
 
-    private void table(String words, String begin, List<Key<?>> keys) {
-        heading(words, "| key | default | range | what it is |");
-        keys.forEach(key -> row(begin, key));
+    private void table(String intro, String prefix, List<Key<?>> keys) {
+        heading(intro, "| key | default | range | description |");
+        keys.forEach(key -> row(prefix, key));
     }
 
-    private void heading(String words, String columns) {
-        page.append(words.isEmpty() ? "" : "\n" + words + "\n\n")
+    private void heading(String intro, String columns) {
+        page.append(intro.isEmpty() ? "" : "\n" + intro + "\n\n")
                 .append(columns)
                 .append('\n')
                 .append(columns.replaceAll("[^|]+", "---"))
                 .append('\n');
     }
 
-    private void row(String begin, Key<?> key) {
+    private void row(String prefix, Key<?> key) {
         KeyHelp help = key.help();
         String fallback = help.hasLiteralDefault() ? "`" + help.defaultValue() + "`" : help.defaultValue();
-        page.append("%s| `%s` | %s | %s | %s |%n".formatted(begin, key.name(), fallback, help.range(), help.meaning()));
+        page.append("%s| `%s` | %s | %s | %s |%n".formatted(prefix, key.name(), fallback, help.range(), help.meaning()));
     }
 }

@@ -23,7 +23,7 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void readsWhatIsThereAndKnowsTheRest() {
+    void absentKeysHaveTheirDefaults() {
         Scenario scenario = parse("""
                 agents: 20
                 timing: network
@@ -42,7 +42,7 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void aSwarmThatGrowsByAShareGrowsToTheNumberAskedFor() {
+    void aSwarmThatGrowsByAShareReachesTheRequestedSize() {
         Scenario growing = parse("""
                 places: 50
                 agents: 1
@@ -60,7 +60,7 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void agentsJoinThroughAnyOrAllThroughTheFirst() {
+    void readsWhetherAgentsJoinThroughTheInitialOnes() {
         Scenario scenario = parse("""
                 places: 150
                 faults:
@@ -71,7 +71,7 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void readsWhatGoesWrongInATree() {
+    void readsTheFaultsOfATree() {
         Scenario scenario = parse("""
                 topology: hierarchical
                 faults:
@@ -117,11 +117,11 @@ class ScenarioReaderTest {
                 "expectations: {nearbyMates: 1} | nearbyMates has nothing to check | the swarm is flat",
                 "faults: [{kind: restart, at: 3, every: 5}] | faults[0]: expected every and times together | times: 5",
                 "{faults: [{kind: cut, from: 3, to: 4, every: 50, times: 9}], topology: hierarchical} | faults[0] begins for the last time at round 403 | ends at round 100",
-                "faults: [{kind: leave, inTurn: true}] | expected something possible | no count",
+                "faults: [{kind: leave, inTurn: true}] | expected something possible | inTurn needs a count",
                 "network: {regions: {count: 2, names: [a, b]}} | network.regions: expected either count or names | names",
                 "faults: [{kind: sleep}] | faults[0] hits no agent | a share or a count",
                 "{faults: [{kind: sleep, region: [ab, ce]}], network: {regions: {names: [ab, cd]}}} | faults[0].region[1]: expected one of ab, cd | did you mean cd?",
-                "{faults: [{kind: loss, region: b}], agents: 5, network: {regions: {names: [a, b], block: 5}}} | faults[0] strikes b | where no agent is",
+                "{faults: [{kind: loss, region: b}], agents: 5, network: {regions: {names: [a, b], block: 5}}} | faults[0] affects b | which has no agents",
                 "faults: [{kind: hostile, region: region-0}] | faults[0].region: expected one of kind | perRound",
                 "network: {regions: {names: [a, a]}} | network.regions.names[1]: expected a name other than a | already",
                 "network: {regions: {names: [a, b], ways: [{between: [a]}]}} | regions.ways[0]: expected either between | one each",
@@ -130,9 +130,9 @@ class ScenarioReaderTest {
                 "network: {regions: {count: 2, ways: [{from: region-0, to: region-1}, {from: region-0, to: region-1}]}} | two ways | region 1",
                 "faults: [*a] | faults[0]: expected an anchor &a | before this alias",
             })
-    void saysWhereAndWhatWasExpected(String text, String begin, String end) {
+    void anErrorGivesThePositionAndWhatWasExpected(String text, String start, String end) {
         String message = String.valueOf(assertThrows(ScenarioException.class, () -> parse(text)));
-        assertTrue(message.contains(begin) && message.contains(end), message);
+        assertTrue(message.contains(start) && message.contains(end), message);
     }
 
     @Test
@@ -145,14 +145,14 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void aSecondDocumentIsNotIgnored() {
+    void rejectsASecondDocument() {
         String text = "agents: 5\n---\nagents: 6\n";
         String message = String.valueOf(assertThrows(ScenarioException.class, () -> parse(text)));
         assertTrue(message.contains("test.yaml:3:1") && message.contains("a second document"), message);
     }
 
     @Test
-    void anAliasStandsForWhatItsAnchorNames() {
+    void resolvesAliasesAndMergeKeys() {
         Scenario scenario = parse("""
                 faults:
                   - &one {kind: crash, at: 3, count: 2}
@@ -163,7 +163,7 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void aFaultHappensAgain() {
+    void everyAndTimesRepeatAFault() {
         Scenario scenario = parse("""
                 faults:
                   - {kind: leave, at: 5, count: 2, inTurn: true, every: 20, times: 3}
@@ -180,7 +180,7 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void agentsThatJoinGetPlacesOfTheirOwn() {
+    void placesDefaultsToTheInitialAndJoiningAgents() {
         assertEquals(
                 37,
                 parse("{agents: 30, faults: [{kind: join, from: 2, to: 9}]}").places());
@@ -188,16 +188,16 @@ class ScenarioReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE"})
-    void readsWhatEditorsSave(String charset, @TempDir Path folder) throws IOException {
-        String mark = charset.equals("UTF-16") ? "" : "\uFEFF"; // Java writes it for UTF-16 by itself
-        Path file = folder.resolve("saved.yaml");
+    void readsUtf8AndUtf16WithAByteOrderMark(String charset, @TempDir Path directory) throws IOException {
+        String mark = charset.equals("UTF-16") ? "" : "\uFEFF"; // Java's UTF-16 encoder writes its own mark
+        Path file = directory.resolve("saved.yaml");
         Files.writeString(file, mark + "agents: 7 # caf\u00E9\r\n", Charset.forName(charset));
         assertEquals(7, ScenarioReader.read(file.toString()).agents());
     }
 
     @Test
-    void aCodePageIsNamedInsteadOfMisread(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("saved.yaml");
+    void rejectsAFileInACodePage(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("saved.yaml");
         Files.writeString(file, "agents: 7 # caf\u00E9", StandardCharsets.ISO_8859_1);
         String message =
                 String.valueOf(assertThrows(ScenarioException.class, () -> ScenarioReader.read(file.toString())));
@@ -205,7 +205,7 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void namesTheReadyOnesIfThereIsNone() {
+    void listsTheReadyScenariosForAnUnknownName() {
         String message = String.valueOf(assertThrows(ScenarioException.class, () -> ScenarioReader.read("clam")));
         assertTrue(message.contains("calm") && message.contains("partition-heals"), message);
     }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is written of a scenario is the same scenario when it is read. */
+/** Writing a scenario and reading it back yields an equal scenario. */
 class ScenarioWriterTest {
     private static final String WORLD = """
             summary: "Quotes: \\"yes\\", # and colons."
@@ -50,7 +50,7 @@ class ScenarioWriterTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
-    void theReaderMakesTheSameScenarioOfIt(Scenario scenario) {
+    void aScenarioRoundTrips(Scenario scenario) {
         String text = ScenarioWriter.text(scenario);
         assertEquals(scenario, ScenarioReader.parse(scenario.name(), "written.yaml", text), text);
     }

@@ -13,11 +13,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** A scenario that fails becomes small, and still fails for the same reason. */
+/** A shrunk scenario is minimal and fails for the same reason. */
 class ShrinkerScenarioTest {
     private static final int TRIES_MAX = 150;
 
-    /** All agents crash, and find nothing on their disks. The crash alone would be enough, and the rest does no harm. */
+    /** All agents crash and lose their writes. The crash alone causes the failure; the other faults are harmless. */
     private static final Scenario FORGETFUL = ScenarioReader.parse("forgetful", "forgetful.yaml", """
             agents: 40
             roundsMax: 120
@@ -41,7 +41,7 @@ class ShrinkerScenarioTest {
     }
 
     @Test
-    void onlyWhatItTakesIsLeft() {
+    void keepsOnlyWhatCausesTheFailure() {
         assertEquals(Set.of("writesSurvive"), broken(FORGETFUL));
         AtomicInteger tries = new AtomicInteger();
         Scenario small = Shrinker.shrink(
@@ -60,7 +60,7 @@ class ShrinkerScenarioTest {
     }
 
     @Test
-    void nothingIsTriedWhenTheTimeIsOver() {
+    void triesNothingAfterTheTimeout() {
         Scenario same = Shrinker.shrink(
                 FORGETFUL,
                 scenario -> {

@@ -1,4 +1,4 @@
-/** Scenarios played as tests, and the reader of their files. */
+/** Tests that run scenarios, and tests of the scenario format. */
 @NullMarked
 package io.murmur.sim.scenario;
 

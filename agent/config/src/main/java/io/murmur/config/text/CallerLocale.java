@@ -3,8 +3,8 @@ package io.murmur.config.text;
 import java.util.Map;
 
 /**
- * The locale of the program that started Murmur. Where that locale cannot decode UTF-8, the launcher overrides {@code LC_ALL}
- * for the JVM. Child processes must not inherit the override.
+ * Restores the caller's locale for child processes. The launcher overrides {@code LC_ALL} for the JVM if the caller's
+ * locale is not UTF-8, and children must not inherit that override.
  */
 public final class CallerLocale {
     /** The variable in which the launcher saves the caller's {@code LC_ALL}. It is empty if the caller had none. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Suggests a known word for a misspelt one: the one at the least edit distance (Levenshtein 1966). */
+/** Suggests the known word with the smallest edit distance (Levenshtein 1966) from a misspelt one. */
 public final class ClosestWord {
     private ClosestWord() {}
 
@@ -13,7 +13,7 @@ public final class ClosestWord {
         return unknown(word, known, "expected one of " + String.join(", ", known));
     }
 
-    /** Suggests the closest known word, or returns {@code otherwise} if none is close. */
+    /** Returns the message for an unknown word: a suggestion, or {@code otherwise} if no known word is close. */
     public static String unknown(String word, List<String> known, String otherwise) {
         return "unknown, "
                 + find(word, known, Math.max(2, word.length() / 3))

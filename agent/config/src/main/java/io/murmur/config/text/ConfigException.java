@@ -3,7 +3,7 @@ package io.murmur.config.text;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Tells all problems of a configuration, one a line. */
+/** Reports all problems in a configuration, one per line. */
 public final class ConfigException extends Exception {
     private final transient List<ConfigProblem> problems;
 

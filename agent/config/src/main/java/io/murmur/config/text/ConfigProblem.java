@@ -3,9 +3,9 @@ package io.murmur.config.text;
 /**
  * A problem in a configuration.
  *
- * @param at file, line and column, or the environment variable
- * @param path of the setting, with dots; empty for the whole document
- * @param message what was found, and what was expected
+ * @param at the file, line and column, or the environment variable
+ * @param path the dotted path of the setting; empty for the entire document
+ * @param message what was expected, and what was found
  */
 public record ConfigProblem(Yaml.Mark at, String path, String message) {
     @Override

@@ -3,8 +3,8 @@ package io.murmur.config.text;
 import java.util.HexFormat;
 
 /**
- * Escapes the characters that can control a terminal, forge a line, reverse the writing direction or hide in a text. The
- * escapes are those of JSON, so a JSON document on one line keeps its meaning.
+ * Escapes characters that can control a terminal, forge a log line, reverse the text direction or hide in text. Uses
+ * JSON escapes, so a single-line JSON document keeps its meaning.
  */
 public final class ControlCharacters {
     // Emoji, Persian and Indic scripts need these two format characters.
@@ -23,7 +23,9 @@ public final class ControlCharacters {
         return escape(text, "\n\t");
     }
 
-    /** Names a character in a message: in quotes if it is visible ASCII, and else by its code point and Unicode name. */
+    /**
+     * Describes a character for a message: quoted if it is printable ASCII, otherwise by code point and Unicode name.
+     */
     public static String name(int codePoint) {
         if (codePoint > ' ' && codePoint <= '~') {
             return "'" + (char) codePoint + "'";

@@ -2,7 +2,9 @@ package io.murmur.config.text;
 
 import java.io.IOException;
 
-/** Reports bytes that are not text in a supported encoding. The message continues a sentence that names the input. */
+/**
+ * Reports input that is not in a supported text encoding. The message is a predicate; {@link #about} adds the subject.
+ */
 public final class EncodingException extends IOException {
     private final int line;
 
@@ -11,12 +13,12 @@ public final class EncodingException extends IOException {
         this.line = line;
     }
 
-    /** Returns the line of the first invalid byte, counted from 1, or 0 if the whole input is at fault. */
+    /** Returns the line of the first invalid byte, counted from 1, or 0 if the error concerns the entire input. */
     public int line() {
         return line;
     }
 
-    /** Returns the whole sentence about an input, such as a file. */
+    /** Returns the complete message for an input, such as a file. */
     public String about(Object input) {
         return input + (line == 0 ? " " : ", line " + line + ", ") + getMessage();
     }

@@ -7,14 +7,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a file from the one that was there before, without reading it. */
+/** The attributes that reveal whether a file was modified or replaced, without reading it. */
 public record FileVersion(
         FileTime changed, long bytes, @Nullable Object place) {
-    /** Returns the version of a file; null if there is none. */
+    /** Returns the current version of a file, or null if its attributes cannot be read. */
     public static @Nullable FileVersion of(Path file) {
         try {
-            BasicFileAttributes now = Files.readAttributes(file, BasicFileAttributes.class);
-            return new FileVersion(now.lastModifiedTime(), now.size(), now.fileKey());
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return new FileVersion(attributes.lastModifiedTime(), attributes.size(), attributes.fileKey());
         } catch (IOException e) {
             return null;
         }

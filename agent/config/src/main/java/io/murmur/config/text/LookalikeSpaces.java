@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds characters that look like a space or like nothing, but are letters to YAML. They come with text that is pasted from a
- * web page, and cause errors on lines that look correct.
+ * Finds characters that are invisible or resemble a space, but are not whitespace in YAML. They come from text pasted
+ * from web pages, and cause errors on lines that appear correct.
  */
 public final class LookalikeSpaces {
     /** Matches a line up to the first such character before any comment. */
@@ -16,7 +16,7 @@ public final class LookalikeSpaces {
 
     private LookalikeSpaces() {}
 
-    /** Returns the problems of a document, preceded by the first such character that may have caused one of them. */
+    /** Returns the problems, preceded by one for the first such character up to the last line that has a problem. */
     public static List<ConfigProblem> explain(String file, String document, List<ConfigProblem> problems) {
         int lastLine = problems.stream()
                 .map(ConfigProblem::at)
@@ -31,7 +31,7 @@ public final class LookalikeSpaces {
             if (found.lookingAt()) {
                 String character = ControlCharacters.name(found.group(1).charAt(0));
                 Mark at = new Mark(file, i + 1, found.end());
-                explained.addFirst(new ConfigProblem(at, "", character + " is not a space in YAML: type a plain one"));
+                explained.addFirst(new ConfigProblem(at, "", character + " is not a space in YAML: replace it with an ordinary space"));
                 break;
             }
         }

@@ -12,27 +12,27 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Decodes text that people save, whichever editor they use: UTF-8, or the encoding of its byte order mark. */
+/** Decodes text files saved by any editor: as UTF-8, unless a byte order mark specifies UTF-16. */
 public final class TextFile {
     private static final String MARK = "\uFEFF";
 
     private TextFile() {}
 
-    /** Reads a configuration. */
+    /** Reads a configuration file, and reports I/O and encoding errors as configuration problems. */
     public static String read(Path file) throws ConfigException {
         try {
             if (Files.isDirectory(file)) {
-                throw refused(file, 0, "is a folder");
+                throw error(file, 0, "is a directory");
             }
             return decode(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
-            throw refused(file, 0, "there is no such file");
+            throw error(file, 0, "there is no such file");
         } catch (AccessDeniedException e) {
-            throw refused(file, 0, "this user may not read it");
+            throw error(file, 0, "this user may not read it");
         } catch (EncodingException e) {
-            throw refused(file, e.line(), String.valueOf(e.getMessage()));
+            throw error(file, e.line(), String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            throw refused(file, 0, "cannot be read: " + e.getMessage());
+            throw error(file, 0, "cannot be read: " + e.getMessage());
         }
     }
 
@@ -41,12 +41,12 @@ public final class TextFile {
         return decode(Files.readAllBytes(file)).lines().toList();
     }
 
-    /** Returns the text without byte order marks. A concatenation of files has one at the start of each. */
+    /** Decodes text and strips byte order marks, including those at line starts that concatenating files leaves. */
     public static String decode(byte[] bytes) throws EncodingException {
         Charset charset = charset(bytes);
         if (charset.equals(StandardCharsets.UTF_8) && hasZero(bytes)) {
             throw new EncodingException(
-                    0, "is no UTF-8 text, perhaps UTF-16 without a byte-order mark: save it as UTF-8");
+                    0, "is not UTF-8 text, perhaps UTF-16 without a byte-order mark: save it as UTF-8");
         }
         ByteBuffer input = ByteBuffer.wrap(bytes);
         try {
@@ -57,16 +57,16 @@ public final class TextFile {
                 line += bytes[i] == '\n' ? 1 : 0;
             }
             throw new EncodingException(
-                    line, "is not " + charset + ", perhaps of a code page such as windows-1252: save it as UTF-8");
+                    line, "is not " + charset + ", perhaps a code page such as windows-1252: save it as UTF-8");
         }
     }
 
-    /** Returns a text without its leading byte order mark, as in a variable that was filled from a file. */
+    /** Strips a leading byte order mark, as found in a variable that was filled from a file. */
     public static String withoutMark(String text) {
         return text.startsWith(MARK) ? text.substring(1) : text;
     }
 
-    /** Returns text as plain UTF-8, and other content unchanged. It is for files that may be either, such as PEM or DER. */
+    /** Converts text to plain UTF-8 and returns binary content unchanged, for files that may be PEM or DER. */
     public static byte[] normalize(byte[] bytes) {
         try {
             return decode(bytes).getBytes(StandardCharsets.UTF_8);
@@ -75,7 +75,7 @@ public final class TextFile {
         }
     }
 
-    /** Returns the encoding of a file with this content. */
+    /** Returns the encoding that the byte order mark specifies, or UTF-8 if there is none. */
     public static Charset charset(byte[] bytes) {
         int first = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF);
         return switch (first) {
@@ -94,7 +94,7 @@ public final class TextFile {
         return false;
     }
 
-    private static ConfigException refused(Path file, int line, String why) {
-        return new ConfigException(new ConfigProblem(new Mark(file.toString(), line, 1), "", why));
+    private static ConfigException error(Path file, int line, String message) {
+        return new ConfigException(new ConfigProblem(new Mark(file.toString(), line, 1), "", message));
     }
 }

@@ -1,4 +1,4 @@
-/** Reads the text files and YAML that people write, and locates their mistakes. */
+/** Decoding of text files and YAML, with errors that point to a line and column. */
 @NullMarked
 package io.murmur.config.text;
 

@@ -14,7 +14,7 @@ class CallerLocaleTest {
     }
 
     @Test
-    void aChildGetsTheLocaleThatTheCallerHad() {
+    void aChildInheritsTheCallersLocale() {
         assertEquals(Map.of("LC_ALL", "C"), restored(Map.of("LC_ALL", "C.UTF-8", CallerLocale.SAVED, "C")));
         assertEquals(Map.of(), restored(Map.of("LC_ALL", "C.UTF-8", CallerLocale.SAVED, "")));
         assertEquals(Map.of("LC_ALL", "de_CH.UTF-8"), restored(Map.of("LC_ALL", "de_CH.UTF-8")));

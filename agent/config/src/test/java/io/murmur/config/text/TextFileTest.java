@@ -20,19 +20,19 @@ class TextFileTest {
     private static final String TEXT = "agent:\n  name: café\n";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Path file(String text, Charset charset) throws IOException {
-        return Files.write(folder.resolve("murmur.yaml"), text.getBytes(charset));
+        return Files.write(directory.resolve("murmur.yaml"), text.getBytes(charset));
     }
 
-    private String refused(Path file) {
+    private String error(Path file) {
         return String.valueOf(assertThrows(ConfigException.class, () -> ConfigReader.read(file, Map.of()))
                 .getMessage());
     }
 
     @Test
-    void aByteOrderMarkSaysHowTheFileIsWritten() throws Exception {
+    void aByteOrderMarkSelectsTheEncoding() throws Exception {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
             Config config = ConfigReader.read(file("\uFEFF" + TEXT, charset), Map.of());
             assertEquals("café", config.agent().name(), charset.name());
@@ -40,17 +40,17 @@ class TextFileTest {
     }
 
     @Test
-    void aFileThatIsNoUtf8SaysWhatItProbablyIsAndWhere() throws IOException {
-        String codePage = refused(file(TEXT, Charset.forName("windows-1252")));
-        assertTrue(codePage.contains("murmur.yaml:2:1: is not UTF-8, perhaps of a code page"), codePage);
-        String unmarked = refused(file(TEXT, StandardCharsets.UTF_16LE));
+    void reportsTheLineAndLikelyEncodingOfInvalidUtf8() throws IOException {
+        String codePage = error(file(TEXT, Charset.forName("windows-1252")));
+        assertTrue(codePage.contains("murmur.yaml:2:1: is not UTF-8, perhaps a code page"), codePage);
+        String unmarked = error(file(TEXT, StandardCharsets.UTF_16LE));
         assertTrue(unmarked.contains("UTF-16 without a byte-order mark"), unmarked);
     }
 
     @Test
     void aNoBreakSpaceIsNamedWhereItBreaksTheFile() throws Exception {
         for (String text : List.of("swarm:\n  id:\u00A0shop\n", "agent:\n  name:\u00A0ada\n  zone: eu\n")) {
-            String message = refused(file(text, StandardCharsets.UTF_8));
+            String message = error(file(text, StandardCharsets.UTF_8));
             assertTrue(message.matches("(?s)[^\n]*murmur.yaml:2:\\d+: U\\+00A0 NO-BREAK SPACE .*"), message);
         }
         Path within = file("agent:\n  name: Main\u00A0Office\n", StandardCharsets.UTF_8);
@@ -59,8 +59,8 @@ class TextFileTest {
     }
 
     @Test
-    void aFileThatIsNotThereIsToldSo() {
-        assertTrue(refused(folder.resolve("no.yaml")).endsWith("no.yaml: there is no such file"));
-        assertTrue(refused(folder).endsWith("is a folder"));
+    void reportsAMissingFileOrADirectory() {
+        assertTrue(error(directory.resolve("no.yaml")).endsWith("no.yaml: there is no such file"));
+        assertTrue(error(directory).endsWith("is a directory"));
     }
 }
