@@ -44,7 +44,8 @@ public record Config(
         long tombstoneNanosMin = Math.ceilDiv(Math.max(memberNanos, groupNanos), MILLI) * MILLI;
         Check.that(
                 gossip.tombstone().nanos() >= tombstoneNanosMin,
-                "gossip.tombstone must be at least " + new ConfigDuration(tombstoneNanosMin) + ", the time needed to detect a partition");
+                "gossip.tombstone must be at least " + new ConfigDuration(tombstoneNanosMin)
+                        + ", the time needed to detect a partition");
         Check.that(
                 security.passport.isEmpty() || !store.dataDir.isEmpty(),
                 "security.passport needs store.dataDir: without it the agent has a new identity after each restart");
@@ -136,7 +137,8 @@ public record Config(
             implements Section {
         public Agent {
             Check.that(
-                    Zone.isOne(zone), "zone must be slash-separated labels of up to " + Zone.LABEL_BYTES_MAX + " bytes");
+                    Zone.isOne(zone),
+                    "zone must be slash-separated labels of up to " + Zone.LABEL_BYTES_MAX + " bytes");
             rejectLinkLocal("bind", bind);
             join.forEach(address -> rejectLinkLocal("join", address));
             if (!advertise.isEmpty()) {
@@ -146,7 +148,7 @@ public record Config(
 
         private static void rejectLinkLocal(String setting, HostPort address) {
             Check.that(
-                    !address.needsZone(),
+                    !address.isLinkLocal(),
                     setting + ": cannot use the link-local address " + address.host()
                             + ", which has a different meaning on each machine; use another address of that machine");
         }
@@ -203,8 +205,7 @@ public record Config(
             Check.that(
                     authority.isEmpty() || signatures == Signatures.ED25519,
                     "authority needs signatures: ed25519, or any member could ask and vote in another agent's name");
-            Check.that(
-                    passport.isEmpty() || !authority.isEmpty(), "passport needs authority: the key that signed it");
+            Check.that(passport.isEmpty() || !authority.isEmpty(), "passport needs authority: the key that signed it");
         }
 
         /** Creates a section that is compatible with every release. */
@@ -320,7 +321,8 @@ public record Config(
         public Api {
             Check.that(bodyMax.bytes() <= Integer.MAX_VALUE, "bodyMax must be below 2GiB");
             Check.that(
-                    watchHistory >= 1 && watchersMax >= 0, "watchHistory must be at least 1, and watchersMax cannot be negative");
+                    watchHistory >= 1 && watchersMax >= 0,
+                    "watchHistory must be at least 1, and watchersMax cannot be negative");
             Check.that(heartbeat.nanos() >= 1_000_000, "heartbeat must be at least 1ms");
             Check.that(
                     hosts.stream().allMatch(host -> host.matches("[\\w.-]+")),
@@ -329,7 +331,8 @@ public record Config(
                 HostPort.parse(health);
             }
             Check.that(socketMode.matches("0?[0-7]{3}"), "socketMode must be three octal digits, such as 0660");
-            Check.that(certificate.isEmpty() == privateKey.isEmpty(), "certificate and privateKey must be set together");
+            Check.that(
+                    certificate.isEmpty() == privateKey.isEmpty(), "certificate and privateKey must be set together");
             Check.that(auditSize.bytes() >= 1_024, "auditSize must be at least 1KiB");
             Check.that(auditFiles >= 1, "auditFiles must be at least 1");
         }

@@ -17,14 +17,14 @@ import java.util.List;
 public record ConfigChange(Config config, List<String> taken, List<String> restart) {
     /** Compares two configurations. */
     public static ConfigChange of(Config running, Config wanted) {
-        List<String> taken = new ArrayList<>();
+        List<String> applied = new ArrayList<>();
         List<String> restart = new ArrayList<>();
-        Config config = merge(running, wanted, "", taken, restart);
-        return new ConfigChange(config, List.copyOf(taken), List.copyOf(restart));
+        Config config = merge(running, wanted, "", applied, restart);
+        return new ConfigChange(config, List.copyOf(applied), List.copyOf(restart));
     }
 
     private static <R extends Record> R merge(
-            R running, Record wanted, String path, List<String> taken, List<String> restart) {
+            R running, Record wanted, String path, List<String> applied, List<String> restart) {
         RecordComponent[] components = running.getClass().getRecordComponents();
         Object[] values = new Object[components.length];
         for (int i = 0; i < components.length; i++) {
@@ -33,11 +33,11 @@ public record ConfigChange(Config config, List<String> taken, List<String> resta
             String name = childPath(path, components[i].getName());
             values[i] = current;
             if (current instanceof Record section && !Scalars.known(components[i].getType())) {
-                values[i] = merge(section, (Record) next, name, taken, restart);
+                values[i] = merge(section, (Record) next, name, applied, restart);
             } else if (!current.equals(next)) {
                 boolean live = components[i].isAnnotationPresent(Live.class);
                 values[i] = live ? next : current;
-                (live ? taken : restart).add(name);
+                (live ? applied : restart).add(name);
             }
         }
         try {

@@ -54,7 +54,7 @@ public final class ConfigReader {
     }
 
     /** Returns the bundled {@code murmur.yaml}, which documents every setting. */
-    public static String documented() {
+    public static String template() {
         try (InputStream in = ConfigReader.class.getResourceAsStream("/io/murmur/config/murmur.yaml")) {
             if (in == null) {
                 throw new IllegalStateException("murmur.yaml is missing from the class path");
@@ -122,7 +122,9 @@ public final class ConfigReader {
                     && !NON_SETTINGS.contains(name)
                     && !variables.contains(name)
                     && !isServiceVariable(name, value)) {
-                unused.put(name, ClosestWord.unknown(name, variables, "`murmur agent --print-config` lists every setting"));
+                unused.put(
+                        name,
+                        ClosestWord.unknown(name, variables, "`murmur agent --print-config` lists every setting"));
             }
         });
         return unused;
@@ -156,7 +158,7 @@ public final class ConfigReader {
                 values[i] = override(section, child);
             } else {
                 values[i] = given == null ? value : parse(components[i].getType(), value, given, child);
-                last = given == null ? last : given.by();
+                last = given == null ? last : given.source();
             }
         }
         try {
@@ -175,7 +177,7 @@ public final class ConfigReader {
     }
 
     private Object parse(Class<?> type, Object fallback, Setting given, String path) {
-        Mark at = new Mark(given.by(), 0, 0);
+        Mark at = new Mark(given.source(), 0, 0);
         if (type != List.class) {
             return binder.scalar(type, fallback, new Scalar(given.text(), at), path);
         }

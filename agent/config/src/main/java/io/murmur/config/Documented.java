@@ -17,7 +17,7 @@ public final class Documented {
     public static String with(Map<String, String> values) {
         StringBuilder text = new StringBuilder();
         String section = "";
-        for (String line : ConfigReader.documented().lines().toList()) {
+        for (String line : ConfigReader.template().lines().toList()) {
             Matcher header = SECTION.matcher(line);
             Matcher setting = SETTING.matcher(line);
             section = header.matches() ? header.group(1) : section;

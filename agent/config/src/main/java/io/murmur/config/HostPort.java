@@ -78,7 +78,7 @@ public record HostPort(String host, int port) {
      * Returns whether the host is a link-local IPv6 address (fe80::/10). Such an address is only meaningful with an
      * interface name (RFC 4007), so agents cannot gossip it.
      */
-    public boolean needsZone() {
+    public boolean isLinkLocal() {
         return LINK_LOCAL.matcher(host).matches();
     }
 

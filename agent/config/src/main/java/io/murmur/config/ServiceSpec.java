@@ -45,7 +45,9 @@ public record ServiceSpec(String name, String id, String address, int port, Tags
         if (!binder.problems().isEmpty()) {
             throw new ConfigException(binder.problems());
         }
-        Check.that(parsed.name.isEmpty() || parsed.name.equals(name), "the name in the body differs from the name in the path");
+        Check.that(
+                parsed.name.isEmpty() || parsed.name.equals(name),
+                "the name in the body differs from the name in the path");
         ServiceSpec named = new ServiceSpec(name, parsed.id, parsed.address, parsed.port, parsed.tags, parsed.check);
         named.requireWhole();
         return named;

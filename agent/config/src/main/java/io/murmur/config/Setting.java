@@ -3,7 +3,7 @@ package io.murmur.config;
 /**
  * A value that overrides a setting of the file.
  *
- * @param by its origin, for error messages: an option such as {@code --join}, or an environment variable
+ * @param source its origin, for error messages: an option such as {@code --join}, or an environment variable
  * @param text the unparsed value
  */
-public record Setting(String by, String text) {}
+public record Setting(String source, String text) {}

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ConfigReaderTest {
     @Test
     void theTemplateSetsEverySettingToItsDefault() throws ConfigException {
-        assertEquals(Config.DEFAULT, read(ConfigReader.documented()));
+        assertEquals(Config.DEFAULT, read(ConfigReader.template()));
     }
 
     @Test
@@ -25,7 +25,7 @@ class ConfigReaderTest {
         List<String> documented = new ArrayList<>();
         String section = "";
         boolean comment = false;
-        for (String line : ConfigReader.documented().lines().toList()) {
+        for (String line : ConfigReader.template().lines().toList()) {
             if (line.matches("[a-z]\\w*:")) {
                 section = line.replace(":", "");
             } else if (line.matches("  \\w+: .*")) {
@@ -90,7 +90,7 @@ class ConfigReaderTest {
 
     @Test
     void rejectsLinkLocalAddresses() {
-        for (String setting : List.of("bind: '[fe80::1]:7946'", "advertise: fe80::1%eth0", "join: ['[FEBF::1%2]:7946']")) {
+        for (String setting : List.of("bind: '[fe80::1]:7946'", "advertise: fe80::1%2", "join: ['[FEBF::1%2]:7946']")) {
             String problem = problem("agent:\n  " + setting + "\n");
             assertTrue(problem.contains("link-local"), problem);
         }
@@ -242,7 +242,7 @@ class ConfigReaderTest {
         assertEquals("it's", config.agent().name());
         assertEquals(2, config.agent().join().size());
         assertTrue(config.hierarchical());
-        assertEquals(ConfigReader.documented(), Documented.with(Map.of()));
+        assertEquals(ConfigReader.template(), Documented.with(Map.of()));
     }
 
     @Test
@@ -264,6 +264,8 @@ class ConfigReaderTest {
     void rejectsAnEndpointTogetherWithADeclarativeConfiguration() {
         String both = "telemetry: {configuration: otel.yaml, endpoint: 'http://127.0.0.1:4318'}";
         ConfigException error = assertThrows(ConfigException.class, () -> read(both));
-        assertTrue(String.valueOf(error.getMessage()).contains("endpoint and prometheus must be empty"), error.getMessage());
+        assertTrue(
+                String.valueOf(error.getMessage()).contains("endpoint and prometheus must be empty"),
+                error.getMessage());
     }
 }

@@ -1,6 +1,6 @@
 package io.murmur.config;
 
-import io.murmur.config.Knob.Section;
+import io.murmur.config.SettingDoc.Section;
 import io.murmur.protocol.manual.Page;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -35,7 +35,7 @@ final class ConfigurationPage {
                 .append(Page.origin("agent/config/src/main/resources/io/murmur/config/murmur.yaml"))
                 .append(" -->\n\n")
                 .append(HEADER);
-        for (Section section : Knob.sections()) {
+        for (Section section : SettingDoc.sections()) {
             append(section, page);
             if (section.name().equals("telemetry")) {
                 page.append(BasicMetrics.text());
@@ -49,15 +49,17 @@ final class ConfigurationPage {
         if (!section.description().isEmpty()) {
             page.append(section.description()).append("\n\n");
         }
-        boolean numbers =
-                section.settings().stream().anyMatch(setting -> !setting.higher().isEmpty());
+        boolean numbers = section.settings().stream()
+                .anyMatch(setting -> !setting.higher().isEmpty());
         page.append("| setting and variable | default | range | description |")
                 .append(numbers ? " effect of a higher value |\n|---|---|---|---|---|\n" : "\n|---|---|---|---|\n");
-        for (Knob setting : section.settings()) {
+        for (SettingDoc setting : section.settings()) {
             page.append("| `%s`%s<br>`%s` | `%s` | %s | %s |"
                     .formatted(
                             setting.name(),
-                            component(Config.DEFAULT, setting.path()).isAnnotationPresent(Live.class) ? " **live**" : "",
+                            component(Config.DEFAULT, setting.path()).isAnnotationPresent(Live.class)
+                                    ? " **live**"
+                                    : "",
                             ConfigReader.variable(setting.path()),
                             setting.defaultValue(),
                             Ranges.of(setting.path(), valueAt(Config.DEFAULT, setting.path())),

@@ -17,8 +17,8 @@ class ConfigurationPageTest {
     @Test
     void everyNumericSettingDocumentsTheEffectOfAHigherValue() {
         List<String> undocumented = new ArrayList<>();
-        for (Knob.Section section : Knob.sections()) {
-            for (Knob setting : section.settings()) {
+        for (SettingDoc.Section section : SettingDoc.sections()) {
+            for (SettingDoc setting : section.settings()) {
                 Object fallback = ConfigurationPage.valueAt(Config.DEFAULT, setting.path());
                 boolean number =
                         fallback instanceof Number || fallback instanceof ConfigDuration || fallback instanceof Size;

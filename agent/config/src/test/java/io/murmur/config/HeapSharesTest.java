@@ -33,8 +33,6 @@ class HeapSharesTest {
     void aSmallHeapReportsItsCapacity() {
         HeapShares shares = HeapShares.of(Config.DEFAULT, 64 * MEBI);
         assertTrue(shares.isShort(Config.DEFAULT));
-        assertTrue(
-                shares.toString().startsWith("a heap of 64 MiB fits 12 MiB of entries and 6 MiB"),
-                shares::toString);
+        assertTrue(shares.toString().startsWith("a heap of 64 MiB fits 12 MiB of entries and 6 MiB"), shares::toString);
     }
 }

@@ -16,8 +16,12 @@ final class ExpectationKeys {
             Expectations.class,
             "What must hold, beside the invariants. Rounds count from the last fault unless it says otherwise; 0 checks nothing.",
             "",
-            Key.flag("heldByAllLive", true, "at the end all live agents hold everything written that any of them holds"),
-            Key.integer("convergedWithinRounds", 0, "all live agents hold an update, so many rounds after it or after the last fault"),
+            Key.flag(
+                    "heldByAllLive", true, "at the end all live agents hold everything written that any of them holds"),
+            Key.integer(
+                    "convergedWithinRounds",
+                    0,
+                    "all live agents hold an update, so many rounds after it or after the last fault"),
             Key.integer("heldWithinRounds", 0, "the same from each write on, whatever goes wrong meanwhile"),
             Key.flag("noLiveDeclaredDead", false, "no agent that never crashed is ever believed dead"),
             Key.integer("deadKnownWithinRounds", 0, "no live agent believes a crashed one alive"),
@@ -28,9 +32,16 @@ final class ExpectationKeys {
             Key.integer("oneTreeWithinRounds", 0, "the same, and all agents are of one tree"),
             Key.share("nearbyMates", "the share of a group's members that are of one region, at least"),
             Key.flag("noWriteLost", false, "every refused write was told to its writer, and taken later"),
-            Key.integer("recoveredWithinRounds", 0, "after each fault, all live agents hold everything written before it ended, and know who lives"),
+            Key.integer(
+                    "recoveredWithinRounds",
+                    0,
+                    "after each fault, all live agents hold everything written before it ended, and know who lives"),
             Key.flag("writesSurvive", false, "at the end live agents hold every write that an agent accepted"),
-            Key.word("patterns", Expectations.ANY, PATTERNS, "the only pattern that the first agent sees in the swarm, or `none`; `any` checks nothing"));
+            Key.word(
+                    "patterns",
+                    Expectations.ANY,
+                    PATTERNS,
+                    "the only pattern that the first agent sees in the swarm, or `none`; `any` checks nothing"));
 
     private ExpectationKeys() {}
 }

@@ -58,7 +58,7 @@ public sealed interface Fault {
     }
 
     /** Returns a copy that is delayed by a number of rounds. */
-    default Fault later(int rounds) {
+    default Fault delayedBy(int rounds) {
         int start = from() + rounds;
         int end = to() + rounds;
         return switch (this) {

@@ -6,11 +6,26 @@ import java.util.stream.Stream;
 
 /** The keys under {@code faults}, with one group for each kind of fault. */
 final class FaultKeys {
-    private static final Key<Integer> AT = Key.integer("at", 0, "before which round it happens").alwaysWritten();
-    private static final Key<Integer> FROM = Key.integer("from", 0, "the first round with it").alwaysWritten();
-    private static final Key<Integer> TO = Key.dependent("to", "`from` + 1", 0, ScenarioKeys.ROUNDS_MAX, "the first round without it", fault -> to(fault, fault.get(FROM)));
-    private static final Key<Integer> EVERY = Key.integer("every", 0, 0, ScenarioKeys.ROUNDS_MAX, "it happens again, so many rounds after it began; 0 for never").notStored();
-    private static final Key<Integer> TIMES = Key.integer("times", 1, 1, 10_000, "how often it happens, with `every`").notStored();
+    private static final Key<Integer> AT =
+            Key.integer("at", 0, "before which round it happens").alwaysWritten();
+    private static final Key<Integer> FROM =
+            Key.integer("from", 0, "the first round with it").alwaysWritten();
+    private static final Key<Integer> TO = Key.dependent(
+            "to",
+            "`from` + 1",
+            0,
+            ScenarioKeys.ROUNDS_MAX,
+            "the first round without it",
+            fault -> to(fault, fault.get(FROM)));
+    private static final Key<Integer> EVERY = Key.integer(
+                    "every",
+                    0,
+                    0,
+                    ScenarioKeys.ROUNDS_MAX,
+                    "it happens again, so many rounds after it began; 0 for never")
+            .notStored();
+    private static final Key<Integer> TIMES = Key.integer("times", 1, 1, 10_000, "how often it happens, with `every`")
+            .notStored();
 
     /** The keys that schedule a fault. They are documented once for all kinds. */
     static final List<Key<?>> TIMING = List.of(AT, FROM, TO, EVERY, TIMES);
@@ -18,7 +33,9 @@ final class FaultKeys {
     static final Key<List<String>> REGION = Key.of(
                     "region",
                     KeyHelp.ofChoice("", "a name", "the region, or a list of them, if it strikes only there"),
-                    fault -> fault.some("region", fault.parent().get(NetworkKeys.KEY).regions().names()))
+                    fault -> fault.some(
+                            "region",
+                            fault.parent().get(NetworkKeys.KEY).regions().names()))
             .storedIn("regions")
             .encodedBy((_, names) -> names.size() == 1 ? names.getFirst() : names)
             .omitting(List.of());
@@ -28,58 +45,141 @@ final class FaultKeys {
             .readBy(fault -> fault.has("count") ? fault.share("share") : regionalShare(fault));
 
     static final List<KeyGroup<?>> KINDS = List.of(
-            kind("crash", Fault.Crash.class, "agents stop without a farewell", "at: 10, count: 5",
+            kind(
+                    "crash",
+                    Fault.Crash.class,
+                    "agents stop without a farewell",
+                    "at: 10, count: 5",
                     AT.notStored(),
                     FROM.readBy(FaultKeys::crashFrom),
                     TO.readBy(fault -> to(fault, crashFrom(fault))),
                     SHARE,
                     Key.integer("count", 0, "how many crash, in all rounds together"),
-                    Key.constant("of", Fault.Victims.AGENTS, "`agents`: any; `leaders` of groups; `zone`: one zone of a tree as a whole"),
+                    Key.constant(
+                            "of",
+                            Fault.Victims.AGENTS,
+                            "`agents`: any; `leaders` of groups; `zone`: one zone of a tree as a whole"),
                     REGION),
-            kind("restart", Fault.Restart.class, "all agents that crashed or left start again", "at: 30, kept: true",
+            kind(
+                    "restart",
+                    Fault.Restart.class,
+                    "all agents that crashed or left start again",
+                    "at: 30, kept: true",
                     AT,
                     Key.flag("kept", false, "whether agents still hold what they held when they ended")),
-            kind("partition", Fault.Partition.class, "the swarm is split in two", "from: 10, to: 60, share: 0.4",
-                    FROM, TO,
+            kind(
+                    "partition",
+                    Fault.Partition.class,
+                    "the swarm is split in two",
+                    "from: 10, to: 60, share: 0.4",
+                    FROM,
+                    TO,
                     share("of the agents that are on one side"),
                     Key.flag("oneWay", false, "whether that side is not heard, but hears the other one"),
                     REGION),
             kind("cut", Fault.CutOff.class, "a zone of a tree is cut off", "from: 10, to: 60", FROM, TO),
-            kind("loss", Fault.Loss.class, "datagrams are lost", "from: 10, to: 60, share: 0.3",
-                    FROM, TO, share("of all datagrams, in place of `network.loss`"), REGION),
-            kind("join", Fault.Join.class, "new agents join", "from: 10, to: 15, perRound: 2",
-                    FROM, TO,
+            kind(
+                    "loss",
+                    Fault.Loss.class,
+                    "datagrams are lost",
+                    "from: 10, to: 60, share: 0.3",
+                    FROM,
+                    TO,
+                    share("of all datagrams, in place of `network.loss`"),
+                    REGION),
+            kind(
+                    "join",
+                    Fault.Join.class,
+                    "new agents join",
+                    "from: 10, to: 15, perRound: 2",
+                    FROM,
+                    TO,
                     Key.integer("perRound", 1, "how many join before a round"),
                     Key.share("share", "of the running agents, if that is more"),
                     Key.flag("first", false, "whether all join through the first agents, as if told the same seeds")),
-            kind("leave", Fault.Leave.class, "agents leave gracefully", "at: 10, share: 0.1",
-                    AT, SHARE,
+            kind(
+                    "leave",
+                    Fault.Leave.class,
+                    "agents leave gracefully",
+                    "at: 10, share: 0.1",
+                    AT,
+                    SHARE,
                     Key.integer("count", 0, "how many leave"),
-                    Key.flag("inTurn", false, "whether those leave that come next by their numbers, and not random ones"),
+                    Key.flag(
+                            "inTurn",
+                            false,
+                            "whether those leave that come next by their numbers, and not random ones"),
                     REGION),
-            kind("hostile", Fault.Hostile.class, "a stranger sends random and mutated datagrams", "from: 10, to: 60, perRound: 5",
-                    FROM, TO, Key.integer("perRound", 1, "datagrams a round")),
-            kind("clock", Fault.Clock.class, "clocks are set to wrong times", "from: 10, to: 60, share: 0.3, seconds: 3600",
-                    FROM, TO,
+            kind(
+                    "hostile",
+                    Fault.Hostile.class,
+                    "a stranger sends random and mutated datagrams",
+                    "from: 10, to: 60, perRound: 5",
+                    FROM,
+                    TO,
+                    Key.integer("perRound", 1, "datagrams a round")),
+            kind(
+                    "clock",
+                    Fault.Clock.class,
+                    "clocks are set to wrong times",
+                    "from: 10, to: 60, share: 0.3, seconds: 3600",
+                    FROM,
+                    TO,
                     share("of the running agents"),
                     Key.integer("seconds", 60, "how far a clock is set forward or back at most, in s"),
                     REGION),
-            kind("sleep", Fault.Sleep.class, "machines sleep, and wake", "from: 10, to: 60, count: 3", FROM, TO, SHARE, COUNT, REGION),
-            kind("slow", Fault.Slow.class, "agents are slow, as on a busy machine", "from: 10, to: 60, share: 0.2",
-                    FROM, TO, SHARE, COUNT,
-                    Key.integer("oneRoundIn", 3, 2, ScenarioKeys.ROUNDS_MAX, "slow agents work in one round of so many"),
+            kind(
+                    "sleep",
+                    Fault.Sleep.class,
+                    "machines sleep, and wake",
+                    "from: 10, to: 60, count: 3",
+                    FROM,
+                    TO,
+                    SHARE,
+                    COUNT,
                     REGION),
-            kind("disk", Fault.FullDisk.class, "disks are full, so that agents keep nothing new for a restart", "from: 10, to: 60, count: 3",
-                    FROM, TO, SHARE, COUNT, REGION),
-            kind("lie", Fault.Lie.class, "members lie: who is alive, what they hold, what others wrote, who leads", "from: 10, to: 60, share: 0.1",
-                    FROM, TO, SHARE, COUNT, REGION));
+            kind(
+                    "slow",
+                    Fault.Slow.class,
+                    "agents are slow, as on a busy machine",
+                    "from: 10, to: 60, share: 0.2",
+                    FROM,
+                    TO,
+                    SHARE,
+                    COUNT,
+                    Key.integer(
+                            "oneRoundIn", 3, 2, ScenarioKeys.ROUNDS_MAX, "slow agents work in one round of so many"),
+                    REGION),
+            kind(
+                    "disk",
+                    Fault.FullDisk.class,
+                    "disks are full, so that agents keep nothing new for a restart",
+                    "from: 10, to: 60, count: 3",
+                    FROM,
+                    TO,
+                    SHARE,
+                    COUNT,
+                    REGION),
+            kind(
+                    "lie",
+                    Fault.Lie.class,
+                    "members lie: who is alive, what they hold, what others wrote, who leads",
+                    "from: 10, to: 60, share: 0.1",
+                    FROM,
+                    TO,
+                    SHARE,
+                    COUNT,
+                    REGION));
 
     /** The key {@code faults} itself. Its value has one fault for each repetition. */
     static final Key<List<Fault>> KEY = Key.of(
                     "faults",
-                    KeyHelp.ofNested("", "What goes wrong: a list of faults. Each has a time and a kind.", "", TIMING, KINDS),
+                    KeyHelp.ofNested(
+                            "", "What goes wrong: a list of faults. Each has a time and a kind.", "", TIMING, KINDS),
                     root -> byListItem(root).stream().flatMap(List::stream).toList())
-            .encodedBy((_, faults) -> faults.stream().map(fault -> KeyGroup.writeVariant(KINDS, fault)).toList())
+            .encodedBy((_, faults) -> faults.stream()
+                    .map(fault -> KeyGroup.writeVariant(KINDS, fault))
+                    .toList())
             .omitting(List.of());
 
     private FaultKeys() {}
@@ -104,11 +204,14 @@ final class FaultKeys {
         if (every > 0 != times > 1) {
             throw fault.place().expected("every and times together, such as {every: 20, times: 5}");
         }
-        return IntStream.range(0, times).mapToObj(time -> first.later(time * every)).toList();
+        return IntStream.range(0, times)
+                .mapToObj(time -> first.delayedBy(time * every))
+                .toList();
     }
 
     private static <R> KeyGroup<R> kind(String name, Class<R> type, String meaning, String example, Key<?>... keys) {
-        List<Key<?>> all = Stream.concat(Stream.of(keys), Stream.<Key<?>>of(EVERY, TIMES)).toList();
+        List<Key<?>> all =
+                Stream.concat(Stream.of(keys), Stream.<Key<?>>of(EVERY, TIMES)).toList();
         return new KeyGroup<>(name, type, meaning, "{kind: " + name + ", " + example + "}", all);
     }
 

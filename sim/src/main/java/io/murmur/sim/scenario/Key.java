@@ -37,12 +37,14 @@ record Key<T>(String name, String component, KeyHelp help, Function<Section, T> 
 
     static Key<Long> longInteger(String name, long fallback, long min, long max, String meaning) {
         KeyHelp help = KeyHelp.of(Long.toString(fallback), range(min, max), meaning, "");
-        return of(name, help, section -> section.whole(name, fallback, min, max)).omitting(fallback);
+        return of(name, help, section -> section.whole(name, fallback, min, max))
+                .omitting(fallback);
     }
 
     static Key<Integer> integer(String name, int fallback, int min, int max, String meaning) {
         KeyHelp help = KeyHelp.of(Integer.toString(fallback), range(min, max), meaning, "");
-        return of(name, help, section -> (int) section.whole(name, fallback, min, max)).omitting(fallback);
+        return of(name, help, section -> (int) section.whole(name, fallback, min, max))
+                .omitting(fallback);
     }
 
     /** Creates a key for any non-negative integer. */
@@ -81,7 +83,8 @@ record Key<T>(String name, String component, KeyHelp help, Function<Section, T> 
     /** Creates a key for an enum constant, which is written in lower case. */
     static <E extends Enum<E>> Key<E> constant(String name, E fallback, String meaning) {
         Class<E> type = fallback.getDeclaringClass();
-        List<String> allowed = Arrays.stream(type.getEnumConstants()).map(Key::lowerCase).toList();
+        List<String> allowed =
+                Arrays.stream(type.getEnumConstants()).map(Key::lowerCase).toList();
         return word(name, lowerCase(fallback), allowed, meaning)
                 .map(word -> Enum.valueOf(type, word.toUpperCase(Locale.ROOT)), Key::lowerCase);
     }
@@ -141,7 +144,8 @@ record Key<T>(String name, String component, KeyHelp help, Function<Section, T> 
             return;
         }
         try {
-            Object encoded = encoder.encode(owner, (T) owner.getClass().getMethod(component).invoke(owner));
+            Object encoded = encoder.encode(
+                    owner, (T) owner.getClass().getMethod(component).invoke(owner));
             if (encoded != null) {
                 node.set(name, ScenarioWriter.toNode(encoded));
             }

@@ -53,15 +53,19 @@ record KeyGroup<R>(String name, Class<R> type, String meaning, String example, L
         return kinds.get(names(kinds).indexOf(kind)).read(section, Map.of());
     }
 
-    /** Writes a record with the group of its type, and names that group as its {@code kind}. */
+    /** Writes a record with the group of its type, and stores the name of that group under {@link #KIND}. */
     static ObjectNode writeVariant(List<KeyGroup<?>> kinds, Object record) {
-        KeyGroup<?> group = kinds.stream().filter(kind -> kind.type.isInstance(record)).findFirst().orElseThrow();
+        KeyGroup<?> group = kinds.stream()
+                .filter(kind -> kind.type.isInstance(record))
+                .findFirst()
+                .orElseThrow();
         return JsonNodeFactory.instance.objectNode().put(KIND, group.name).setAll(group.write(record));
     }
 
     private R construct(Map<String, Object> values) {
         RecordComponent[] components = type.getRecordComponents();
-        Class<?>[] types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        Class<?>[] types =
+                Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         Object[] arguments = Arrays.stream(components)
                 .map(component -> Objects.requireNonNull(values.get(component.getName()), component::toString))
                 .toArray();

@@ -38,7 +38,7 @@ public record Network(double loss, double duplication, double reordering, Latenc
     }
 
     /** Returns the 99th percentile latency of the slowest link. */
-    long usualMostNanos() {
+    long p99NanosMax() {
         return Stream.concat(
                         Stream.of(latency, regions.between()),
                         regions.ways().all().stream().map(Way::latency).filter(Objects::nonNull))

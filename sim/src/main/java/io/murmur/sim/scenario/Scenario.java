@@ -50,7 +50,6 @@ public record Scenario(
     /** The interval between state comparisons when updates spread along a tree. */
     private static final long QUIET_NANOS = 8_000_000_000L;
 
-
     public Scenario {
         if (agents < 1 || agents > AGENTS_MAX || places < agents || places > AGENTS_MAX) {
             throw new IllegalArgumentException(agents + " agents in " + places + " places");
@@ -207,7 +206,7 @@ public record Scenario(
         ScenarioBuilder copy = new ScenarioBuilder(this);
         copy.topology = kind;
         copy.roundsMax = roundsMax + settle;
-        copy.workload = workload.later(settle);
+        copy.workload = workload.delayedBy(settle);
         return copy.build();
     }
 
@@ -250,7 +249,7 @@ public record Scenario(
     public int hopRounds() {
         return timing == TimingKind.LOCKSTEP
                 ? 1
-                : (int) (1 + network.usualMostNanos() / settings().gossip().intervalNanos());
+                : (int) (1 + network.p99NanosMax() / settings().gossip().intervalNanos());
     }
 
     /** Returns whether the set of running agents never changes. */

@@ -33,6 +33,21 @@ final class ScenarioBuilder {
     }
 
     Scenario build() {
-        return new Scenario(base.name(), agents, places, base.bootstrap(), topology, fanout, timing, seed, roundsMax, base.tuning(), network, workload, faults, base.expectations(), base.summary());
+        return new Scenario(
+                base.name(),
+                agents,
+                places,
+                base.bootstrap(),
+                topology,
+                fanout,
+                timing,
+                seed,
+                roundsMax,
+                base.tuning(),
+                network,
+                workload,
+                faults,
+                base.expectations(),
+                base.summary());
     }
 }

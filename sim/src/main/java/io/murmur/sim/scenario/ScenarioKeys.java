@@ -15,25 +15,37 @@ final class ScenarioKeys {
 
     static final Key<String> SUMMARY = Key.of(
                     "summary",
-                    KeyHelp.of("", "any words", "what to expect, in words; printed with the result", "What happens, and what should come of it."),
+                    KeyHelp.of(
+                            "",
+                            "any words",
+                            "what to expect, in words; printed with the result",
+                            "What happens, and what should come of it."),
                     section -> section.text("summary"))
             .omitting("");
-    static final Key<Integer> AGENTS = Key.integer("agents", 100, 1, AGENTS_MAX, "agents that run from the start").alwaysWritten();
-    static final Key<Integer> PLACES = Key.dependent("places", "as needed", 1, AGENTS_MAX,
+    static final Key<Integer> AGENTS = Key.integer("agents", 100, 1, AGENTS_MAX, "agents that run from the start")
+            .alwaysWritten();
+    static final Key<Integer> PLACES = Key.dependent(
+                    "places",
+                    "as needed",
+                    1,
+                    AGENTS_MAX,
                     "the most agents that there may be, with those that join later; needed where a share of them joins",
                     ScenarioKeys::places)
             .omittedIf(Scenario.class, scenario -> scenario.places() == scenario.agents());
-    static final Key<Integer> ROUNDS = Key.integer("roundsMax", 100, 1, ROUNDS_MAX, "the run ends there at the latest").alwaysWritten();
+    static final Key<Integer> ROUNDS = Key.integer("roundsMax", 100, 1, ROUNDS_MAX, "the run ends there at the latest")
+            .alwaysWritten();
 
     /** The top-level keys with scalar values. */
     static final List<Key<?>> SWARM = List.of(
             SUMMARY,
             AGENTS,
             PLACES,
-            Key.constant("bootstrap", Bootstrap.KNOWN, "`known`: all know all; `seeds`: all start at once and know a few"),
+            Key.constant(
+                    "bootstrap", Bootstrap.KNOWN, "`known`: all know all; `seeds`: all start at once and know a few"),
             Key.constant("topology", Topology.FLAT, "`flat`, or `hierarchical`: a tree of groups"),
             Key.integer("fanout", 3, 0, FANOUT_MAX, "contacts a round; 0 lets agents tune it"),
-            Key.constant("timing", TimingKind.LOCKSTEP, "`lockstep`: rounds of 200 ms; `network`: latencies and timers"),
+            Key.constant(
+                    "timing", TimingKind.LOCKSTEP, "`lockstep`: rounds of 200 ms; `network`: latencies and timers"),
             Key.longInteger("seed", 1, Long.MIN_VALUE, Long.MAX_VALUE, "of all luck"),
             ROUNDS);
 
@@ -42,15 +54,36 @@ final class ScenarioKeys {
             Tuning.class,
             "Settings of all agents that differ from those for a local network.",
             "",
-            Key.longInteger("tombstoneMillis", 0, 0, Integer.MAX_VALUE, "how long a deleted key is remembered, in ms; 0 for the agent's default"),
-            Key.integer("newsMax", 0, "writes that may wait to be passed on before an agent refuses more; 0 for the agent's default"),
-            Key.integer("payloadsMax", 0, "datagrams with entries that an agent of a tree may send in a round; 0 for the agent's default"),
-            Key.integer("datagramsMax", 0, "datagrams of any kind that an agent of a tree may send in a round; 0 for the agent's default"),
-            Key.integer("groupMax", 0, 0, Ids.MAX, "members that a group of a tree may have; 0 for the agent's default"));
+            Key.longInteger(
+                    "tombstoneMillis",
+                    0,
+                    0,
+                    Integer.MAX_VALUE,
+                    "how long a deleted key is remembered, in ms; 0 for the agent's default"),
+            Key.integer(
+                    "newsMax",
+                    0,
+                    "writes that may wait to be passed on before an agent refuses more; 0 for the agent's default"),
+            Key.integer(
+                    "payloadsMax",
+                    0,
+                    "datagrams with entries that an agent of a tree may send in a round; 0 for the agent's default"),
+            Key.integer(
+                    "datagramsMax",
+                    0,
+                    "datagrams of any kind that an agent of a tree may send in a round; 0 for the agent's default"),
+            Key.integer(
+                    "groupMax", 0, 0, Ids.MAX, "members that a group of a tree may have; 0 for the agent's default"));
 
-    private static final Key<Integer> WRITES_FROM = Key.integer("from", 0, "the first round before which applications write");
+    private static final Key<Integer> WRITES_FROM =
+            Key.integer("from", 0, "the first round before which applications write");
     private static final Key<Double> ENDING = Key.share("ending", "the share of written values that end by themselves");
-    private static final Key<Integer> TTL = Key.integer("ttlMillis", Workload.TTL_MILLIS, (int) Lifetime.MILLIS_MIN, Integer.MAX_VALUE, "how long these stay, in ms");
+    private static final Key<Integer> TTL = Key.integer(
+            "ttlMillis",
+            Workload.TTL_MILLIS,
+            (int) Lifetime.MILLIS_MIN,
+            Integer.MAX_VALUE,
+            "how long these stay, in ms");
 
     static final KeyGroup<Workload> WORKLOAD = KeyGroup.of(
             "workload",
@@ -58,7 +91,13 @@ final class ScenarioKeys {
             "What applications write. Each write goes to a random agent.",
             "",
             WRITES_FROM,
-            Key.dependent("to", "as `from`", 0, ROUNDS_MAX, "the last round before which they write", ScenarioKeys::writesTo)
+            Key.dependent(
+                            "to",
+                            "as `from`",
+                            0,
+                            ROUNDS_MAX,
+                            "the last round before which they write",
+                            ScenarioKeys::writesTo)
                     .omittedIf(Workload.class, workload -> workload.to() == workload.from()),
             Key.integer("perRound", 1, "writes before each of these rounds"),
             Key.integer("valueBytes", Workload.VALUE_BYTES, 0, VALUE_BYTES_MAX, "bytes of a value"),
@@ -66,7 +105,10 @@ final class ScenarioKeys {
             Key.share("deletes", "the share of writes that delete a key written before"),
             ENDING,
             TTL.readBy(ScenarioKeys::ttlMillis).omittedIf(Workload.class, workload -> workload.ending() == 0),
-            Key.constant("opinions", Opinions.NONE, "what each agent says beside that about once in 10 s, under a name of its own, to make a pattern of the swarm"));
+            Key.constant(
+                    "opinions",
+                    Opinions.NONE,
+                    "what each agent says beside that about once in 10 s, under a name of its own, to make a pattern of the swarm"));
 
     private static final List<Key<?>> SECTIONS = List.of(
             Key.nested(SETTINGS, "").storedIn("tuning"),
@@ -76,7 +118,12 @@ final class ScenarioKeys {
             Key.nested(ExpectationKeys.EXPECTATIONS, ""));
 
     /** The entire file. The scenario's name has no key. */
-    static final KeyGroup<Scenario> ROOT = new KeyGroup<>("", Scenario.class, "", "", Stream.concat(SWARM.stream(), SECTIONS.stream()).toList());
+    static final KeyGroup<Scenario> ROOT = new KeyGroup<>(
+            "",
+            Scenario.class,
+            "",
+            "",
+            Stream.concat(SWARM.stream(), SECTIONS.stream()).toList());
 
     private ScenarioKeys() {}
 
@@ -90,7 +137,8 @@ final class ScenarioKeys {
         for (Fault fault : root.get(FaultKeys.KEY)) {
             if (fault instanceof Fault.Join join) {
                 if (join.share() > 0) {
-                    throw root.place().expected("places, the maximum number of agents, because a join fault has a share");
+                    throw root.place()
+                            .expected("places, the maximum number of agents, because a join fault has a share");
                 }
                 places += (long) join.perRound() * (join.to() - join.from());
             }

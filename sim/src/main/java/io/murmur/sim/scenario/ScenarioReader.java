@@ -1,6 +1,5 @@
 package io.murmur.sim.scenario;
 
-
 import java.util.List;
 import java.util.Map;
 
@@ -80,7 +79,7 @@ public final class ScenarioReader {
         }
         try {
             Scenario scenario = ScenarioKeys.ROOT.read(root, Map.of("name", name));
-            List<String> problems = Purpose.missing(scenario, FaultKeys.byListItem(root));
+            List<String> problems = ScenarioValidator.problems(scenario, FaultKeys.byListItem(root));
             if (!problems.isEmpty()) {
                 throw new ScenarioException(file + ": " + String.join("; ", problems));
             }

@@ -111,7 +111,8 @@ public final class Shrinker {
     private boolean fewerRounds() {
         boolean shrunk = false;
         while (tailRounds < 0
-                && tryChange(changed -> changed.put(ScenarioKeys.ROUNDS.name(), Math.max(1, smallest.roundsMax() / 2)))) {
+                && tryChange(
+                        changed -> changed.put(ScenarioKeys.ROUNDS.name(), Math.max(1, smallest.roundsMax() / 2)))) {
             shrunk = true;
         }
         return shrunk;

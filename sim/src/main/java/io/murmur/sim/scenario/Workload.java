@@ -43,7 +43,8 @@ public record Workload(
 
     public Workload {
         if (!(ending >= 0 && ending <= 1) || ttlMillis < Lifetime.MILLIS_MIN) {
-            throw new IllegalArgumentException("a share of " + ending + " values that expire after " + ttlMillis + " ms");
+            throw new IllegalArgumentException(
+                    "a share of " + ending + " values that expire after " + ttlMillis + " ms");
         }
         if (from < 0 || to < from || perRound < 0 || valueBytes < 0 || keys < 0 || !(deletes >= 0 && deletes <= 1)) {
             throw new IllegalArgumentException("a workload of rounds " + from + " to " + to + ", " + perRound
@@ -52,7 +53,7 @@ public record Workload(
     }
 
     /** Returns a copy that is delayed by a number of rounds. */
-    Workload later(int rounds) {
+    Workload delayedBy(int rounds) {
         return new Workload(
                 from + rounds, to + rounds, perRound, valueBytes, keys, deletes, ending, ttlMillis, opinions);
     }

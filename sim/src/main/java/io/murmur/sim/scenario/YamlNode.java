@@ -34,7 +34,8 @@ record YamlNode(Yaml value, String path, String document) {
 
     /** Returns whether the node is null or the empty string. */
     boolean isBlank() {
-        return value instanceof Yaml.Null || (value instanceof Yaml.Scalar scalar && scalar.text().isEmpty());
+        return value instanceof Yaml.Null
+                || (value instanceof Yaml.Scalar scalar && scalar.text().isEmpty());
     }
 
     /** Returns the error to throw if this node is not {@code what}. */

@@ -141,7 +141,10 @@ class FaultKindsScenarioTest {
     void nothingIsSavedToAFullDisk() {
         assertEquals(0, lostByACrashOfAll(""));
         assertEquals(5, lostByACrashOfAll("  - {kind: disk, from: 5, to: 30, count: 5}"));
-        assertEquals(0, lostByACrashOfAll("  - {kind: disk, from: 5, to: 12, count: 5}"), "space was freed before the crash");
+        assertEquals(
+                0,
+                lostByACrashOfAll("  - {kind: disk, from: 5, to: 12, count: 5}"),
+                "space was freed before the crash");
     }
 
     /** A slow agent responds late, but before it is declared dead. */

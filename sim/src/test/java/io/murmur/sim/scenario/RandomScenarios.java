@@ -33,8 +33,8 @@ final class RandomScenarios {
     private static final Expectations RECOVERED =
             new Expectations(true, 0, 0, false, RECOVERY_ROUNDS, RECOVERY_ROUNDS, 0, 0, 0, 0, 0, true);
     /** If no member stays dead, every tombstone is also collected and no deleted key reappears. */
-    private static final Expectations COLLECTED =
-            new Expectations(true, 0, 0, false, RECOVERY_ROUNDS, RECOVERY_ROUNDS, RECOVERY_ROUNDS, RECOVERY_ROUNDS / 4, 0, 0, 0, true);
+    private static final Expectations COLLECTED = new Expectations(
+            true, 0, 0, false, RECOVERY_ROUNDS, RECOVERY_ROUNDS, RECOVERY_ROUNDS, RECOVERY_ROUNDS / 4, 0, 0, 0, true);
 
     private RandomScenarios() {}
 

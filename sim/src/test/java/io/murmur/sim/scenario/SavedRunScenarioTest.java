@@ -62,7 +62,8 @@ class SavedRunScenarioTest {
                 new Checkpointer(file, VERSION, middle));
         SavedRun saved = SavedRun.open(file, VERSION);
         assertEquals(middle, saved.head().round());
-        int threads = scenario.timing() == TimingKind.LOCKSTEP ? 2 : 1; // network timing has thousands of barriers a second
+        int threads =
+                scenario.timing() == TimingKind.LOCKSTEP ? 2 : 1; // network timing has thousands of barriers a second
         Result resumed = Simulation.resume(
                 saved, null, new Options(scenario.seed(), threads, 64), Progress.UNSEEN, Checkpointer.none());
         assertTrue(uninterrupted.elapsedRounds() > middle, "nothing was left to do");

@@ -36,7 +36,10 @@ final class ScenarioKeysPage {
                     "| kind | key | default | range | description |");
             part.help().kinds().forEach(this::kind);
         } else {
-            table("`" + part.name() + "`: " + part.help().meaning() + ".", "", part.help().keys());
+            table(
+                    "`" + part.name() + "`: " + part.help().meaning() + ".",
+                    "",
+                    part.help().keys());
         }
     }
 
@@ -70,6 +73,7 @@ final class ScenarioKeysPage {
     private void row(String prefix, Key<?> key) {
         KeyHelp help = key.help();
         String fallback = help.hasLiteralDefault() ? "`" + help.defaultValue() + "`" : help.defaultValue();
-        page.append("%s| `%s` | %s | %s | %s |%n".formatted(prefix, key.name(), fallback, help.range(), help.meaning()));
+        page.append(
+                "%s| `%s` | %s | %s | %s |%n".formatted(prefix, key.name(), fallback, help.range(), help.meaning()));
     }
 }

@@ -41,7 +41,8 @@ class ScenarioKeysPageTest {
         for (KeyGroup<?> kind : FaultKeys.KINDS) {
             mappings.add(new Mapping(TREE + "faults: [{kind: " + kind.name() + ", zzz: 1}]", kind.keys()));
         }
-        mappings.add(new Mapping("network: {regions: {zzz: 1}}", NetworkKeys.REGIONS.help().keys()));
+        mappings.add(new Mapping(
+                "network: {regions: {zzz: 1}}", NetworkKeys.REGIONS.help().keys()));
         mappings.add(new Mapping(
                 "network: {regions: {count: 2, ways: [{from: region-0, to: region-1, zzz: 1}]}}",
                 NetworkKeys.WAYS.help().keys()));

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The attributes that reveal whether a file was modified or replaced, without reading it. */
 public record FileVersion(
-        FileTime changed, long bytes, @Nullable Object place) {
+        FileTime modified, long bytes, @Nullable Object fileKey) {
     /** Returns the current version of a file, or null if its attributes cannot be read. */
     public static @Nullable FileVersion of(Path file) {
         try {

@@ -16,7 +16,7 @@ public final class LookalikeSpaces {
 
     private LookalikeSpaces() {}
 
-    /** Returns the problems, preceded by one for the first such character up to the last line that has a problem. */
+    /** Returns the problems, preceded by one for the first such character that may have caused them. */
     public static List<ConfigProblem> explain(String file, String document, List<ConfigProblem> problems) {
         int lastLine = problems.stream()
                 .map(ConfigProblem::at)
@@ -24,14 +24,19 @@ public final class LookalikeSpaces {
                 .mapToInt(Mark::line)
                 .max()
                 .orElse(0);
-        List<String> lines = document.lines().limit(lastLine).toList();
+        // The parser reports a syntax error at the last valid token, which may be lines before the cause.
+        boolean malformed =
+                problems.stream().anyMatch(problem -> problem.message().startsWith("not YAML"));
+        List<String> lines =
+                document.lines().limit(malformed ? Long.MAX_VALUE : lastLine).toList();
         List<ConfigProblem> explained = new ArrayList<>(problems);
         for (int i = 0; i < lines.size(); i++) {
             Matcher found = FIRST.matcher(lines.get(i));
             if (found.lookingAt()) {
                 String character = ControlCharacters.name(found.group(1).charAt(0));
                 Mark at = new Mark(file, i + 1, found.end());
-                explained.addFirst(new ConfigProblem(at, "", character + " is not a space in YAML: replace it with an ordinary space"));
+                explained.addFirst(new ConfigProblem(
+                        at, "", character + " is not a space in YAML: replace it with an ordinary space"));
                 break;
             }
         }

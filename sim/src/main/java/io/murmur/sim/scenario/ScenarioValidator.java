@@ -8,11 +8,11 @@ import java.util.List;
  * Finds the parts of a scenario that have no effect: a fault after the last round, a join without free places, an
  * expectation with nothing to check. Such a run would pass without testing anything.
  */
-final class Purpose {
+final class ScenarioValidator {
     private final Scenario scenario;
     private final List<String> problems = new ArrayList<>();
 
-    private Purpose(Scenario scenario) {
+    private ScenarioValidator(Scenario scenario) {
         this.scenario = scenario;
     }
 
@@ -21,8 +21,8 @@ final class Purpose {
      *
      * @param listed the repetitions of each item under {@code faults}
      */
-    static List<String> missing(Scenario scenario, List<List<Fault>> listed) {
-        Purpose validator = new Purpose(scenario);
+    static List<String> problems(Scenario scenario, List<List<Fault>> listed) {
+        ScenarioValidator validator = new ScenarioValidator(scenario);
         validator.faults(listed);
         validator.workload();
         validator.expectations();

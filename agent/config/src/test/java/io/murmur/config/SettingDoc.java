@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
  * @param defaultValue as written in YAML
  * @param higher the effect of a higher value; empty if none is documented
  */
-record Knob(String section, String name, String defaultValue, String description, String higher) {
+record SettingDoc(String section, String name, String defaultValue, String description, String higher) {
     private static final Pattern SECTION = Pattern.compile("(\\w+):");
     private static final Pattern SETTING = Pattern.compile("  (\\w+): (.*)");
     private static final String HIGHER = "Higher: ";
 
     /** A section and its settings. */
-    record Section(String name, String description, List<Knob> settings) {}
+    record Section(String name, String description, List<SettingDoc> settings) {}
 
     String path() {
         return section + "." + name;
@@ -27,7 +27,7 @@ record Knob(String section, String name, String defaultValue, String description
     static List<Section> sections() {
         List<Section> sections = new ArrayList<>();
         List<String> comment = new ArrayList<>();
-        for (String line : ConfigReader.documented().lines().toList()) {
+        for (String line : ConfigReader.template().lines().toList()) {
             Matcher header = SECTION.matcher(line);
             Matcher setting = SETTING.matcher(line);
             if (line.strip().startsWith("#")) {
@@ -46,10 +46,11 @@ record Knob(String section, String name, String defaultValue, String description
         return sections;
     }
 
-    private static Knob of(String section, String name, String defaultValue, String text) {
+    private static SettingDoc of(String section, String name, String defaultValue, String text) {
         int higher = text.indexOf(HIGHER);
         return higher < 0
-                ? new Knob(section, name, defaultValue, text, "")
-                : new Knob(section, name, defaultValue, text.substring(0, higher).strip(), text.substring(higher + 8));
+                ? new SettingDoc(section, name, defaultValue, text, "")
+                : new SettingDoc(
+                        section, name, defaultValue, text.substring(0, higher).strip(), text.substring(higher + 8));
     }
 }
