@@ -107,7 +107,7 @@ final class SimulatedVoter implements AgreementHost {
         return Integer.toUnsignedLong(Integer.reverse(luck)) < plan.crashes() * (1L << Integer.SIZE);
     }
 
-    private void restart() {
+    void restart() {
         for (BrokenRule rule : BrokenRule.values()) {
             disk = breaks(rule) ? rule.remembered(disk) : disk;
         }

@@ -12,6 +12,7 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /** The question that the voters decide. All accept, and all know that; a liar may claim something else. */
@@ -27,11 +28,11 @@ final class VotedQuestion {
     private final QuestionResult accepted;
     private final QuestionResult rejected;
 
-    VotedQuestion(VotingPlan plan, Hasher hasher) {
+    VotedQuestion(VotingPlan plan, IntUnaryOperator weights, Hasher hasher) {
         this.hasher = hasher;
         Hash luck = Hash.of(SplitMix64.mix(plan.seed()), plan.seed(), 0, 0);
         List<Nominee> seats = IntStream.range(0, plan.voters())
-                .mapToObj(voter -> new Nominee(IdealSignatures.key(voter), 1, String.valueOf(voter)))
+                .mapToObj(voter -> new Nominee(IdealSignatures.key(voter), weights.applyAsInt(voter), String.valueOf(voter)))
                 .toList();
         epoch = Epoch.named(null, 0, luck, WeightRule.STAKE, seats, hasher);
         voters = epoch.voterSet();

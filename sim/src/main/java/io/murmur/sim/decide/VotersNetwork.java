@@ -40,6 +40,10 @@ final class VotersNetwork {
         voters.add(voter);
     }
 
+    List<SimulatedVoter> instances(int voter) {
+        return voters.get(voter);
+    }
+
     int size() {
         return sent.length;
     }

@@ -7,6 +7,7 @@ import io.murmur.protocol.merkle.Hasher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /** One decision: voters, liars and a network that is bad at first. The same plan gives the same run. */
@@ -28,11 +29,11 @@ public final class VotingRun {
 
     private final List<Block> known = new ArrayList<>();
 
-    private VotingRun(VotingPlan plan) {
+    VotingRun(VotingPlan plan, IntUnaryOperator weights) {
         this.plan = plan;
         Hasher hasher = new Hasher();
         this.network = new VotersNetwork(time, plan.voters(), plan.network(), plan.seed());
-        VotedQuestion question = new VotedQuestion(plan, hasher);
+        VotedQuestion question = new VotedQuestion(plan, weights, hasher);
         IdealSignatures signatures = new IdealSignatures(hasher);
         this.around = new Surroundings(plan, question, signatures, network, time);
         this.checks = new VotingChecks(question, signatures, hasher);
@@ -42,10 +43,15 @@ public final class VotingRun {
 
     /** Simulates a decision until all honest voters have made it, something is wrong, or the time is up. */
     public static VotingResult of(VotingPlan plan) {
-        return new VotingRun(plan).play();
+        return new VotingRun(plan, _ -> 1).play();
     }
 
-    private VotingResult play() {
+    /** Schedules an immediate restart of a voter, in addition to the plan's crashes. */
+    void restartAt(long nanos, int voter) {
+        time.after(nanos, () -> network.instances(voter).forEach(SimulatedVoter::restart));
+    }
+
+    VotingResult play() {
         long startNanos = System.nanoTime();
         for (int number = 0; number < plan.honest(); number++) {
             add(List.of(honest(Seat.honest(number))));
