@@ -7,12 +7,14 @@ import io.murmur.sim.decide.DecisionsResult;
 import io.murmur.sim.decide.DecisionsRun;
 import io.murmur.sim.decide.Lies;
 import io.murmur.sim.decide.RoughStart;
+import io.murmur.sim.decide.RunResult;
 import io.murmur.sim.decide.VotingPlan;
 import io.murmur.sim.decide.VotingResult;
 import io.murmur.sim.decide.VotingRun;
 import io.murmur.sim.report.DecisionsReport;
 import io.murmur.sim.report.ReplayLine;
 import io.murmur.sim.report.VotingReport;
+import io.murmur.sim.report.VotingReportJson;
 import io.murmur.sim.scenario.DecisionsScenarioReader;
 import io.murmur.sim.scenario.ScenarioException;
 import io.murmur.sim.scenario.VotingScenarioReader;
@@ -140,12 +142,8 @@ final class DecideCommand implements Callable<Integer> {
                 .parallel()
                 .mapToObj(run -> DecisionsRun.of(plans.apply(firstSeed + run)))
                 .toList();
-        DecisionsReport report = new DecisionsReport(results, scenario, failed -> replay(voters, failed));
-        report.print(spec().commandLine().getOut());
-        if (json != null) {
-            report.write(json);
-        }
-        return results.stream().allMatch(DecisionsResult::isPassed) ? 0 : 1;
+        new DecisionsReport(results, failed -> replay(voters, failed)).print(spec().commandLine().getOut());
+        return finish(results);
     }
 
     private String replay(int voters, long failedSeed) {
@@ -168,12 +166,15 @@ final class DecideCommand implements Callable<Integer> {
         for (int run = 0; run < seeds; run++) {
             results.add(VotingRun.of(first.withSeed(first.seed() + run)));
         }
-        VotingReport report = new VotingReport(results, scenario);
-        report.print(spec().commandLine().getOut());
+        new VotingReport(results, scenario).print(spec().commandLine().getOut());
+        return finish(results);
+    }
+
+    private int finish(List<? extends RunResult> results) throws IOException {
         if (json != null) {
-            report.write(json);
+            new VotingReportJson(results, scenario).write(json);
         }
-        return results.stream().allMatch(VotingResult::isPassed) ? 0 : 1;
+        return results.stream().allMatch(RunResult::isPassed) ? 0 : 1;
     }
 
     private void check() {

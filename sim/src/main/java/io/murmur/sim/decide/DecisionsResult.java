@@ -28,13 +28,16 @@ public record DecisionsResult(
         double seconds,
         double datagrams,
         List<String> violations,
-        double wallSeconds) {
+        double wallSeconds)
+        implements RunResult {
     /** Returns whether every question got exactly one result. */
+    @Override
     public boolean isPassed() {
         return violations.isEmpty();
     }
 
     /** Returns the first violation, or what was decided. */
+    @Override
     public String why() {
         return isPassed()
                 ? "%,d of %,d questions got a result, in %,d blocks".formatted(results, questions, blocks)

@@ -8,6 +8,7 @@ import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.voting.Decisions;
 import io.murmur.hierarchical.voting.chain.DecisionEvent;
+import io.murmur.hierarchical.voting.chain.VoterDirectory;
 import io.murmur.protocol.agent.Agent;
 import io.murmur.protocol.agent.Identity;
 import io.murmur.protocol.agent.Settings;
@@ -16,7 +17,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Toolkit;
 import io.murmur.protocol.host.Transitions;
-import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
@@ -86,7 +86,7 @@ final class DecisionsSwarm {
     Agent newAgent(DecidingAgent host, SimulatedDisk disk, int starts) {
         int index = host.index();
         Bytes key = IdealSignatures.key(index);
-        long id = hasher.hash(Domain.IDENTITY, key.toArray(), 0, key.length()).prefix();
+        long id = VoterDirectory.identity(key, hasher).prefix();
         Member self = new Member(id, address(index), disk.nextIncarnation(), Status.ALIVE, name(host));
         Identity identity =
                 new Identity(self, _ -> new byte[0], SplitMix64.mix(plan.seed(), index, starts), disk.lastVersion());

@@ -1,5 +1,7 @@
 package io.murmur.sim.decide;
 
+import static io.murmur.hierarchical.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+
 import io.murmur.hierarchical.voting.agreement.Signed;
 import io.murmur.hierarchical.voting.epoch.Epoch;
 import io.murmur.hierarchical.voting.epoch.EpochVoter;
@@ -15,7 +17,6 @@ import java.nio.ByteBuffer;
  * liars, too, sign with their own keys alone.
  */
 final class IdealSignatures {
-    private static final int SIGNATURE_BYTES = 64;
 
     private final Hasher hasher;
 

@@ -19,18 +19,21 @@ public record VotingResult(
         double seconds,
         double datagrams,
         List<String> violations,
-        double wallSeconds) {
+        double wallSeconds)
+        implements RunResult {
     /** Returns whether all honest voters decided, and nothing is wrong with it. */
     public boolean isDecided() {
         return deciders == plan.honest() && violations.isEmpty();
     }
 
     /** Returns whether the voters kept what they promise. */
+    @Override
     public boolean isPassed() {
         return violations.isEmpty() && (isDecided() || !plan.isPromised());
     }
 
     /** Returns why there is a decision, or why there is none. */
+    @Override
     public String why() {
         String happened = violations.isEmpty()
                 ? "%,d of %,d honest voters decided".formatted(deciders, plan.honest())

@@ -1,32 +1,21 @@
 package io.murmur.sim.report;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sim.decide.DecisionsResult;
 import io.murmur.sim.decide.TroubleKind;
-import io.murmur.telemetry.vocabulary.Build;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the results of {@code DecisionsRun}s, and writes them as JSON with the fields of a {@link VotingReport} and some more.
+ * Prints the results of runs with whole agents.
  *
- * @param results of at least one run
- * @param scenario the name or file of the scenario; null if there is none
- * @param replay returns the command that repeats the run with a seed
+ * @param results at least one
+ * @param replay returns the command that repeats the run with a given seed
  */
-public record DecisionsReport(
-        List<DecisionsResult> results, @Nullable String scenario, LongFunction<String> replay) {
-    private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+public record DecisionsReport(List<DecisionsResult> results, LongFunction<String> replay) {
     private static final int SEEDS_SHOWN_MAX = 20;
 
     /** Prints the report. */
@@ -71,9 +60,8 @@ public record DecisionsReport(
             out.printf("failed       seeds %s%s%n", seeds, failed.size() > SEEDS_SHOWN_MAX ? ", ..." : "");
             printTroubles(out, first);
         }
-        first.violations().forEach(violation -> out.printf("violation    %s%n", violation));
-        out.printf(
-                "FAILED       replay it with:  %s%n", replay.apply(first.plan().seed()));
+        VotingReport.printViolations(out, first);
+        VotingReport.printReplay(out, replay.apply(first.plan().seed()));
     }
 
     private static void printTroubles(PrintWriter out, DecisionsResult result) {
@@ -82,61 +70,11 @@ public record DecisionsReport(
         }
     }
 
-    private static List<String> troubles(DecisionsResult result) {
+    static List<String> troubles(DecisionsResult result) {
         return result.troubles().stream().map(TroubleKind::word).toList();
     }
 
     private long sum(ToLongFunction<DecisionsResult> figure) {
         return results.stream().mapToLong(figure).sum();
-    }
-
-    /**
-     * Writes the report as JSON: one object for one run, or an object with all runs.
-     *
-     * @throws IOException if the file cannot be written
-     */
-    public void write(Path file) throws IOException {
-        ObjectNode node = results.size() == 1 ? object(results.getFirst()) : all();
-        node.put("mode", "decisions");
-        node.put("signatures", "ideal");
-        node.put("version", Build.VERSION);
-        MAPPER.writeValue(file.toFile(), node);
-    }
-
-    private ObjectNode all() {
-        long passed = results.stream().filter(DecisionsResult::isPassed).count();
-        ObjectNode node = MAPPER.createObjectNode();
-        node.put("decided", passed == results.size());
-        node.put("runsThatDecided", passed);
-        ArrayNode runs = node.putArray("runs");
-        results.forEach(result -> runs.add(object(result)));
-        return node;
-    }
-
-    private ObjectNode object(DecisionsResult result) {
-        ObjectNode node = MAPPER.createObjectNode();
-        node.put("decided", result.isPassed());
-        node.put("why", result.why());
-        node.put("promised", true);
-        node.put("agents", result.plan().voters());
-        node.put("observers", result.plan().observers());
-        node.put("byzantine", 0);
-        node.put("lies", "");
-        node.put("seed", result.plan().seed());
-        node.set("troubles", MAPPER.valueToTree(troubles(result)));
-        node.put("questions", result.questions());
-        node.put("refused", result.refused());
-        node.put("results", result.results());
-        node.put("blocks", result.blocks());
-        node.put("rounds", result.rounds());
-        node.put("swarmSeconds", result.seconds());
-        node.put("datagramsPerAgent", result.datagrams());
-        node.put("wallSeconds", result.wallSeconds());
-        node.set("violations", MAPPER.valueToTree(result.violations()));
-        if (scenario != null) {
-            node.put("scenario", scenario);
-            node.putArray("breaks");
-        }
-        return node;
     }
 }

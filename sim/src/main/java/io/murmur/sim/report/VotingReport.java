@@ -1,15 +1,9 @@
 package io.murmur.sim.report;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.murmur.sim.decide.RunResult;
 import io.murmur.sim.decide.VotingPlan;
 import io.murmur.sim.decide.VotingResult;
-import io.murmur.telemetry.vocabulary.Build;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -17,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells people and programs what came of one run or several. */
 public final class VotingReport {
-    private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     private final List<VotingResult> results;
     private final VotingPlan plan;
@@ -73,7 +66,7 @@ public final class VotingReport {
                             if (results.size() > 1) {
                                 printViolations(out, failed);
                             }
-                            out.printf("FAILED       replay it with:  %s%n", command(failed.plan()));
+                            printReplay(out, command(failed.plan()));
                         },
                         () -> out.println("invariants   held: never two blocks, no honest voter contradicts itself,"
                                 + " every certificate verifies"));
@@ -91,7 +84,11 @@ public final class VotingReport {
         printViolations(out, result);
     }
 
-    private static void printViolations(PrintWriter out, VotingResult result) {
+    static void printReplay(PrintWriter out, String command) {
+        out.printf("FAILED       replay it with:  %s%n", command);
+    }
+
+    static void printViolations(PrintWriter out, RunResult result) {
         result.violations().forEach(violation -> out.printf("violation    %s%n", violation));
     }
 
@@ -110,57 +107,14 @@ public final class VotingReport {
                 .toArray());
     }
 
-    /**
-     * Writes the report as JSON: one object for one run, or an object with all runs.
-     *
-     * @throws IOException if the file cannot be written
-     */
-    public void write(Path file) throws IOException {
-        ObjectNode node = results.size() == 1 ? object(results.getFirst()) : all();
-        node.put("mode", "agreement");
-        node.put("signatures", "ideal");
-        node.put("version", Build.VERSION);
-        MAPPER.writeValue(file.toFile(), node);
-    }
-
-    private ObjectNode all() {
-        ObjectNode node = MAPPER.createObjectNode();
-        node.put("decided", decided() == results.size());
-        node.put("runsThatDecided", decided());
-        ArrayNode runs = node.putArray("runs");
-        results.forEach(result -> runs.add(object(result)));
-        return node;
-    }
-
-    private ObjectNode object(VotingResult result) {
-        ObjectNode node = MAPPER.createObjectNode();
-        node.put("decided", result.isDecided());
-        node.put("why", result.why());
-        node.put("promised", result.plan().isPromised());
-        node.put("agents", result.plan().voters());
-        node.put("byzantine", result.plan().liars());
-        node.put("lies", lies(result.plan()));
-        node.put("seed", result.plan().seed());
-        node.put("rounds", result.rounds());
-        node.put("swarmSeconds", result.seconds());
-        node.put("datagramsPerAgent", result.datagrams());
-        node.put("wallSeconds", result.wallSeconds());
-        node.set("violations", MAPPER.valueToTree(result.violations()));
-        if (scenario != null) {
-            node.put("scenario", scenario);
-            node.set("breaks", MAPPER.valueToTree(breaks(result.plan())));
-        }
-        return node;
-    }
-
-    private static String lies(VotingPlan plan) {
+    static String lies(VotingPlan plan) {
         return plan.groups().stream()
                 .map(group -> name(group.lies()))
                 .distinct()
                 .collect(Collectors.joining(", "));
     }
 
-    private static List<String> breaks(VotingPlan plan) {
+    static List<String> breaks(VotingPlan plan) {
         return plan.breaks().stream().sorted().map(VotingReport::name).toList();
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Exchange {
     /** The most messages of an answer: what fits a datagram. */
-    public static final int ANSWERS_MAX = 9;
+    private static final int ANSWERS_MAX = 9;
 
     /**
      * Blocks of a round that are asked for, those with the most votes. Each liar votes for four blocks at most, so the one that

@@ -35,7 +35,7 @@ public record VoterState(
     }
 
     /** Returns whether the voter has precommitted a block, so that it may not prevote each other one. */
-    public boolean isLocked() {
+    boolean isLocked() {
         return lockedRound >= 0;
     }
 

@@ -159,7 +159,7 @@ public final class Passports {
     }
 
     /** Returns whether that was after a time, in milliseconds since 1970. */
-    public boolean isRevokedSince(Bytes publicKey, long millis) {
+    boolean isRevokedSince(Bytes publicKey, long millis) {
         Revocation revocation = revocations.get(publicKey);
         return revocation != null && revocation.atMillis() > millis && isRevoked(publicKey);
     }

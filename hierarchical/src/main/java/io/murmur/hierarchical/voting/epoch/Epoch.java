@@ -37,9 +37,6 @@ public record Epoch(
         QuorumLevel level,
         List<EpochVoter> voters,
         Hash hash) {
-    /** The fewest voters that bear the failure of one. */
-    public static final int VOTERS_TO_BEAR_ONE = 4;
-
     /**
      * The most voters of agents. With more, a proposal of seven results does not fit a datagram, nor a certificate an entry. A
      * simulation without datagrams may have {@link VoterSet#MAX}.

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.voting.epoch;
 
+import static io.murmur.hierarchical.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -37,7 +39,6 @@ public record Passport(
     public static final int PRINCIPAL_BYTES_MAX = 128;
 
     private static final int FORMAT = 1;
-    private static final int SIGNATURE_BYTES = 64;
 
     /** Why a passport does not hold. */
     public enum Flaw {

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.voting.epoch;
 
+import static io.murmur.hierarchical.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -20,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Revocation(Bytes key, long fromMillis, long atMillis, long untilMillis, Bytes signature) {
     private static final int FORMAT = 1;
-    private static final int SIGNATURE_BYTES = 64;
 
     /** Returns the revocation of a passport, without a signature yet. */
     public static Revocation of(Passport passport, long atMillis, long untilMillis) {

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.voting.epoch;
 
+import static io.murmur.hierarchical.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+
 import io.murmur.protocol.merkle.Domain;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
@@ -16,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SignedEpoch(Epoch epoch, Bytes signature) {
     private static final int EPOCH_BYTES_MAX = 0xFFFF;
-    private static final int SIGNATURE_BYTES = 64;
 
     /** Returns what the authority signs. */
     public static Hash subject(Epoch epoch, Hasher hasher) {

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.voting.proof;
 
+import static io.murmur.hierarchical.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+
 import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.agreement.BlockChoice;
 import io.murmur.hierarchical.voting.agreement.Decision;
@@ -24,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Certificate(Block block, int round, List<Vote> precommits) {
     private static final int FORMAT = 1;
-    private static final int SIGNATURE_BYTES = 64;
     private static final int BLOCK_BYTES_MAX = 0x4000;
 
     /** Returns the certificate of a decision. */

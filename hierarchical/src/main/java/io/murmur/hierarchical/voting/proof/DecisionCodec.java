@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.voting.proof;
 
+import static io.murmur.hierarchical.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+
 import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.agreement.BlockChoice;
 import io.murmur.hierarchical.voting.agreement.Missing;
@@ -26,7 +28,6 @@ public final class DecisionCodec {
     private static final int MISSING = 5;
     private static final int MISSING_BALLOTS = 6;
 
-    private static final int SIGNATURE_BYTES = 64;
     private static final int BLOCK_BYTES_MAX = 1_200;
 
     private DecisionCodec() {}

@@ -1,5 +1,7 @@
 package io.murmur.hierarchical.voting.voter;
 
+import static io.murmur.hierarchical.voting.epoch.SignatureCheck.SIGNATURE_BYTES;
+
 import io.murmur.hierarchical.voting.chain.DecisionStore;
 import io.murmur.hierarchical.voting.proof.Ballot;
 import io.murmur.protocol.merkle.Hash;
@@ -17,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** The ballots that this agent signed, so that it never signs two for one question, whatever happens to it. */
 public final class OwnBallots {
     private static final String BALLOT = "ballot/";
-    private static final int SIGNATURE_BYTES = 64;
 
     /** More than can be open. The rest are about questions whose results this agent missed. */
     private static final int BALLOTS_MAX = 10_000;
