@@ -20,17 +20,17 @@ class DecideCommandTest {
     private final StringWriter out = new StringWriter();
 
     @TempDir
-    Path folder = Path.of("");
+    Path directory = Path.of("");
 
     private JsonNode decide(int exitCode, String options) throws IOException {
-        Path file = folder.resolve("out.json");
+        Path file = directory.resolve("out.json");
         String[] command = ("decide --json " + file + " " + options).split(" ");
         assertEquals(exitCode, Main.command().setOut(new PrintWriter(out)).execute(command), out::toString);
         return new ObjectMapper().readTree(file.toFile());
     }
 
     @Test
-    void lessThanAThirdOfLiarsDoNotStopADecision() throws IOException {
+    void decidesWithFewerThanAThirdByzantine() throws IOException {
         JsonNode all = decide(0, "--agents 10 --byzantine 0.3 --seeds 20");
         assertTrue(all.path("decided").asBoolean(), all::toPrettyString);
         assertEquals(20, all.path("runs").size());
@@ -41,7 +41,7 @@ class DecideCommandTest {
     }
 
     @Test
-    void aThirdOfLiarsStopsItAndTheResultSaysWhy() throws IOException {
+    void reportsWhyAThirdOfByzantineVotersPreventsADecision() throws IOException {
         JsonNode run = decide(0, "--agents 10 --byzantine 4");
         assertFalse(run.path("decided").asBoolean(true), run::toPrettyString);
         assertTrue(run.path("why").asText().startsWith("4 of 10 voters lie, which is not less than a third"));
@@ -73,7 +73,7 @@ class DecideCommandTest {
     }
 
     @Test
-    void votersWithoutLiarsAreWholeAgents() throws IOException {
+    void runsWholeAgentsWithoutByzantineVoters() throws IOException {
         JsonNode run = decide(0, "--agents 7 --seed 3");
         assertEquals("decisions", run.path("mode").asText());
         assertTrue(run.path("decided").asBoolean() && run.path("rounds").asInt() > 0, run::toPrettyString);
@@ -93,15 +93,15 @@ class DecideCommandTest {
     @Test
     void aQuestionThatStaysOpenFailsWithTheCommandThatReplaysIt() throws IOException {
         Path file = Files.writeString(
-                folder.resolve("lost.yaml"), "{questions: [{at: 1s}], faults: [{kind: crash, agents: [v2, v3]}]}");
+                directory.resolve("lost.yaml"), "{questions: [{at: 1s}], faults: [{kind: crash, agents: [v2, v3]}]}");
         JsonNode run = decide(1, "--scenario " + file + " --seed 2");
         assertTrue(run.path("why").asText().contains("is left open at v0"), run::toPrettyString);
         assertTrue(out.toString().contains("lost.yaml --agents 4 --seed 2"), out::toString);
     }
 
     @Test
-    void aScenarioOfOnesOwnIsTheSameRunAsTheOptions() throws IOException {
-        Path file = folder.resolve("mine.yaml");
+    void aScenarioFileGivesTheSameRunAsEquivalentOptions() throws IOException {
+        Path file = directory.resolve("mine.yaml");
         Files.writeString(file, "liars: [{kind: equivocate, count: 2}]");
         ObjectNode options = (ObjectNode) decide(0, "--agents 7 --byzantine 2 --seed 5");
         ObjectNode scenario = (ObjectNode) decide(0, "--scenario " + file + " --agents 7 --seed 5");

@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Checking a ballot with the library that agents use. */
+/** Measures the verification of one ballot with the library that agents use. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 3, time = 1)
@@ -39,7 +39,7 @@ public class BallotBench {
     private final PublicPoint point = Objects.requireNonNull(
             Ed25519.validatePublicKeyPartialExport(voter.publicKey().toArray(), 0));
 
-    /** An agent keeps the keys of voters in this form. */
+    /** Agents cache the voters' keys in this decoded form. */
     @Benchmark
     public boolean verifyABallot() {
         byte[] message = new byte[Hash.BYTES];

@@ -30,7 +30,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Counting the verified ballots of 160 voters, beside the same count with a hash map. One operation is one ballot. */
+/** Measures the tally of 160 verified ballots against a hash map baseline. One operation is one ballot. */
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 3, time = 1)

@@ -15,21 +15,24 @@ import io.murmur.protocol.wire.Bytes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Checks the certificates that arrive as entries, and passes those that the {@link Chain} accepts on to the {@link ChainFollower}. */
+/**
+ * Verifies certificates that arrive as entries, and passes those that the {@link Chain} accepts to the
+ * {@link ChainFollower}.
+ */
 final class CertificateIntake {
 
     private final AgentContext local;
     private final SignatureCheck signatures;
-    private final ChainFollower course;
+    private final ChainFollower follower;
     private final int unlinkedMax;
 
-    /** Genuine certificates of ended epochs that wait for the block after them, by the hash of their block. */
+    /** Verified certificates of past epochs that wait for their successor block, by block hash. */
     private final Map<Hash, Certificate> unlinked = new LinkedHashMap<>();
 
-    CertificateIntake(AgentContext local, DecisionSettings settings, SignatureCheck signatures, ChainFollower course) {
+    CertificateIntake(AgentContext local, DecisionSettings settings, SignatureCheck signatures, ChainFollower follower) {
         this.local = local;
         this.signatures = signatures;
-        this.course = course;
+        this.follower = follower;
         this.unlinkedMax = 4 * settings.blocksKept();
     }
 
@@ -38,24 +41,24 @@ final class CertificateIntake {
                 Certificate.read(Bytes.of(entry.value()), local.tools().hasher());
         String name = DecisionNames.of(entry);
         if (certificate == null || !name.equals(DecisionNames.certificate(certificate.block()))) {
-            course.republisher().deleted(name);
+            follower.republisher().deleted(name);
             return;
         }
         Block block = certificate.block();
         if (entry.owner() == local.id() && block.nextEpoch().isZero()) {
-            // one that begins an epoch stays: without it, agents that join later would not get past it
-            course.old().add(block.height(), Bytes.of(entry.keyBytes()));
+            // a certificate that starts an epoch is never deleted: agents that join later need it
+            follower.oldEntries().add(block.height(), Bytes.of(entry.keyBytes()));
         }
         if (isAwaited(name, certificate)) {
-            course.notices().learnt(name);
+            follower.publisher().learnt(name);
         }
         if (chain.accepts(block)) {
-            if (isGenuine(certificate)) {
+            if (isAuthentic(certificate)) {
                 close(certificate, chain);
             }
         } else if (!chain.isGap(block.height())) {
             republishIfReplaced(certificate, chain);
-        } else if (!unlinked.containsKey(block.hash()) && isGenuine(certificate)) {
+        } else if (!unlinked.containsKey(block.hash()) && isAuthentic(certificate)) {
             unlinked.values().removeIf(each -> !chain.isGap(each.block().height()));
             if (unlinked.size() < unlinkedMax) {
                 unlinked.put(block.hash(), certificate);
@@ -63,40 +66,40 @@ final class CertificateIntake {
         }
     }
 
-    /** Returns whether this agent was going to publish the same block. A liar may have the right block with false signatures. */
+    /** Returns whether this agent is due to publish the same block. Also checks the signatures, which may be forged. */
     private boolean isAwaited(String name, Certificate certificate) {
         Certificate awaited =
-                Certificate.read(course.notices().awaited(name), local.tools().hasher());
+                Certificate.read(follower.publisher().awaited(name), local.tools().hasher());
         return awaited != null
                 && awaited.block().hash().equals(certificate.block().hash())
-                && (awaited.encode().equals(certificate.encode()) || isGenuine(certificate));
+                && (awaited.encode().equals(certificate.encode()) || isAuthentic(certificate));
     }
 
-    private boolean isGenuine(Certificate certificate) {
-        SignedEpoch founding = course.epochs().of(certificate.block().epoch());
-        return founding != null
-                && certificate.isOf(founding.epoch(), signatures, local.tools().hasher());
+    private boolean isAuthentic(Certificate certificate) {
+        SignedEpoch signedEpoch = follower.epochs().of(certificate.block().epoch());
+        return signedEpoch != null
+                && certificate.isOf(signedEpoch.epoch(), signatures, local.tools().hasher());
     }
 
-    /** Closes a block, and then the waiting ones that it links to the chain. */
+    /** Commits a block, then the waiting blocks that it links to the chain. */
     private void close(Certificate certificate, Chain chain) {
         Certificate next = certificate;
         while (next != null && chain.accepts(next.block())) {
-            course.close(next);
+            follower.close(next);
             next = unlinked.remove(next.block().previous());
         }
     }
 
-    /** A former voter that was restored from a backup may have overwritten the only true certificate of a height. */
+    /** A former voter restored from a backup may have overwritten the only valid certificate of a height. */
     private void republishIfReplaced(Certificate certificate, Chain chain) {
         Block block = certificate.block();
-        Certificate last = course.epochs().lastOf(block.epoch());
+        Certificate last = follower.epochs().lastOf(block.epoch());
         Certificate known = last != null && last.block().height() == block.height()
                 ? last
                 : block.height() >= chain.recent() ? chain.certificate(block.height()) : null;
-        Voter voting = course.voting();
-        if (voting != null && known != null && !known.block().hash().equals(block.hash()) && isGenuine(certificate)) {
-            course.notices().certificate(known, 1 + voting.self());
+        Voter voter = follower.voter();
+        if (voter != null && known != null && !known.block().hash().equals(block.hash()) && isAuthentic(certificate)) {
+            follower.publisher().certificate(known, 1 + voter.self());
         }
     }
 }

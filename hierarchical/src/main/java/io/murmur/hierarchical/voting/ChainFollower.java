@@ -34,7 +34,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An agent's way from block to block, and from one epoch to the next. In some epochs it is a voter. */
+/**
+ * Follows the chain of decided blocks and switches epochs. Runs a {@link Voter} while this agent is in the voter set.
+ */
 final class ChainFollower {
 
     private final AgentContext local;
@@ -46,21 +48,21 @@ final class ChainFollower {
     private final Passports passports;
     private final Runnable onProgress;
     private final Epochs epochs = new Epochs();
-    private final EvidencePool accusations;
-    private final OwnBallots answers;
-    private final OldEntries old;
-    private final ChainPublisher notices;
+    private final EvidencePool evidencePool;
+    private final OwnBallots ownBallots;
+    private final OldEntries oldEntries;
+    private final ChainPublisher publisher;
     private final Republisher republisher;
     private @Nullable Chain chain;
-    private @Nullable NextEpoch successors;
-    private @Nullable Voter voting;
+    private @Nullable NextEpoch nextEpoch;
+    private @Nullable Voter voter;
     private long version;
 
     /**
-     * The way of an agent that has not started.
+     * Creates a follower without an epoch.
      *
-     * @param passports says which voters the authority has revoked
-     * @param onProgress is called when entries that came earlier can be judged anew
+     * @param passports the source of revocations
+     * @param onProgress called when entries received earlier must be evaluated again
      */
     ChainFollower(
             AgentContext local,
@@ -79,78 +81,78 @@ final class ChainFollower {
         this.questions = questions;
         this.passports = passports;
         this.onProgress = onProgress;
-        this.accusations = new EvidencePool(signatures, hasher());
-        this.answers = new OwnBallots(store);
-        this.old = new OldEntries(local);
-        this.notices = new ChainPublisher(local, VoterDirectory.identity(own.publicKey(), hasher()));
-        this.republisher = new Republisher(own.publicKey(), notices, epochs, accusations);
+        this.evidencePool = new EvidencePool(signatures, hasher());
+        this.ownBallots = new OwnBallots(store);
+        this.oldEntries = new OldEntries(local);
+        this.publisher = new ChainPublisher(local, VoterDirectory.identity(own.publicKey(), hasher()));
+        this.republisher = new Republisher(own.publicKey(), publisher, epochs, evidencePool);
     }
 
     private Hasher hasher() {
         return local.tools().hasher();
     }
 
-    /** Returns what is decided; null as long as the agent knows of no voters. */
+    /** Returns the chain; null until the first epoch is known. */
     @Nullable
     Chain chain() {
         return chain;
     }
 
-    /** Returns the agent's part as a voter; null if it is none. */
+    /** Returns null unless this agent is in the current voter set. */
     @Nullable
-    Voter voting() {
-        return voting;
+    Voter voter() {
+        return voter;
     }
 
     Epochs epochs() {
         return epochs;
     }
 
-    EvidencePool accusations() {
-        return accusations;
+    EvidencePool evidencePool() {
+        return evidencePool;
     }
 
-    ChainPublisher notices() {
-        return notices;
+    ChainPublisher publisher() {
+        return publisher;
     }
 
     Republisher republisher() {
         return republisher;
     }
 
-    OldEntries old() {
-        return old;
+    OldEntries oldEntries() {
+        return oldEntries;
     }
 
-    /** Returns a number that changes with each step. */
+    /** Returns a counter that changes whenever the visible state does. */
     long version() {
-        return version + (voting == null ? 0 : voting.ballots());
+        return version + (voter == null ? 0 : voter.ballots());
     }
 
-    /** Takes the news that there is something to decide, or to decide otherwise. */
+    /** Signals that questions, evidence or epochs have changed. */
     void changed() {
         version++;
-        if (voting != null) {
-            voting.reconsider();
+        if (voter != null) {
+            voter.reevaluate();
         }
     }
 
-    /** Goes on where the agent was before a restart. */
-    void recall(Map<String, Bytes> kept) {
-        epochs.recall(kept, hasher());
-        answers.recall(kept);
+    /** Restores the state persisted before a restart. */
+    void restore(Map<String, Bytes> records) {
+        epochs.restore(records, hasher());
+        ownBallots.restore(records);
         SignedEpoch current = epochs.current();
         if (current != null) {
             Chain before =
-                    openChain(epochs.begun().firstEntry().getValue().founding().epoch());
+                    openChain(epochs.started().firstEntry().getValue().founding().epoch());
             before.begin(current.epoch());
-            store.keepSoon(before.recall(kept));
+            store.keepSoon(before.restore(records));
             begin(current);
             republisher.restarted(before);
             if (!before.successor().isZero()) {
-                succeed(epochs.get(before.successor())); // it stopped between two epochs
-            } else if (voting != null) {
-                voting.recall(kept);
+                succeed(epochs.get(before.successor())); // the agent stopped between two epochs
+            } else if (voter != null) {
+                voter.restore(records);
             }
         }
     }
@@ -158,11 +160,11 @@ final class ChainFollower {
     private Chain openChain(Epoch first) {
         Chain opened = new Chain(first, settings, hasher());
         chain = opened;
-        successors = new NextEpoch(opened, epochs, accusations, passports, hasher());
+        nextEpoch = new NextEpoch(opened, epochs, evidencePool, passports, hasher());
         return opened;
     }
 
-    /** Enters an epoch: the first one, or the one that the last block names. */
+    /** Enters the first epoch, or the one that the last block names. */
     void enter(SignedEpoch next) {
         Chain now = chain;
         if (now == null) {
@@ -172,28 +174,28 @@ final class ChainFollower {
             store.keepSoon(epochs.begin(next, now.certificate(now.height() - 1)));
             now.begin(next.epoch());
         }
-        questions.beginAnew();
+        questions.clearBallots();
         begin(next);
-        if (voting != null) {
-            // one that the authority named is told already, unless its teller has deleted it
-            notices.epoch(next, next.epoch().changes() > 0 ? voting.self() : 1 + voting.self());
-            voting.answerAgain();
+        if (voter != null) {
+            // an epoch signed by the authority is already published, unless its publisher deleted it
+            publisher.epoch(next, next.epoch().changes() > 0 ? voter.self() : 1 + voter.self());
+            voter.recastBallots();
         }
         onProgress.run();
     }
 
-    private void begin(SignedEpoch founding) {
+    private void begin(SignedEpoch signedEpoch) {
         Chain now = Objects.requireNonNull(chain, "an epoch has a chain");
-        NextEpoch after = Objects.requireNonNull(successors, "a chain has successors");
-        Epoch epoch = founding.epoch();
+        NextEpoch after = Objects.requireNonNull(nextEpoch, "a chain has successors");
+        Epoch epoch = signedEpoch.epoch();
         version++;
-        boolean wasVoter = voting != null && voting.hasVote();
-        if (voting != null) {
-            voting.end();
+        boolean wasVoter = voter != null && voter.hasVote();
+        if (voter != null) {
+            voter.end();
         }
         int self = epoch.voter(own.publicKey());
-        Voter.Memory memory = new Voter.Memory(answers, notices, after);
-        voting = self < 0
+        Voter.Memory memory = new Voter.Memory(ownBallots, publisher, after);
+        voter = self < 0
                 ? null
                 : new Voter(
                         local,
@@ -208,26 +210,26 @@ final class ChainFollower {
                         this::accuse,
                         this::close);
         local.observe(new DecisionEvent.EpochBegan(
-                epoch.number(), epoch.votes(), voting != null && voting.hasVote(), wasVoter));
+                epoch.number(), epoch.votes(), voter != null && voter.hasVote(), wasVoter));
     }
 
-    /** Takes genuine evidence. Returns whether it says something new. */
+    /** Adds evidence to the pool. Returns whether it is valid and new. */
     boolean accuse(Evidence evidence) {
         SignedEpoch of = epochs.of(evidence.epoch());
         SignedEpoch now = epochs.current();
-        if (of == null || now == null || !accusations.add(evidence, of.epoch())) {
+        if (of == null || now == null || !evidencePool.add(evidence, of.epoch())) {
             return false;
         }
         Bytes key = of.epoch().voters().get(evidence.voter()).key();
-        if (accusations.isOpen(key, now.epoch())) { // else it is old news to an agent that has just started
-            long voter = VoterDirectory.identity(key, hasher()).prefix();
-            local.observe(new DecisionEvent.Contradicted(evidence.lie(), voter));
+        if (evidencePool.isOpen(key, now.epoch())) { // otherwise a restarted agent is seeing evidence that was already punished
+            long agent = VoterDirectory.identity(key, hasher()).prefix();
+            local.observe(new DecisionEvent.Contradicted(evidence.lie(), agent));
         }
         changed();
         return true;
     }
 
-    /** Closes the questions of a block, whether this agent took part in the decision or learnt of it. */
+    /** Commits a block and closes its questions, whether this agent decided it or received its certificate. */
     void close(Certificate certificate) {
         Chain now = chain;
         if (now == null) {
@@ -240,13 +242,13 @@ final class ChainFollower {
         closeQuestions(certificate, now, changes);
         changes.putAll(now.trim());
         store.keepSoon(changes);
-        old.delete(now.recent());
+        oldEntries.delete(now.recent());
         boolean isLast = certificate.block().height() == now.height() - 1;
         if (update.isRollback()) {
             rolledBack(isLast);
         }
-        if (voting != null) {
-            voting.closed();
+        if (voter != null) {
+            voter.closed();
         }
         if (isLast && !now.successor().isZero()) {
             succeed(next);
@@ -260,53 +262,53 @@ final class ChainFollower {
             OpenQuestion open = questions.get(result.question());
             if (open != null) {
                 changes.putAll(now.add(open.asked()));
-                old.closed(open.asked(), certificate.block().height());
+                oldEntries.closed(open.asked(), certificate.block().height());
                 questions.remove(open);
             }
-            changes.putAll(answers.forget(result.question()));
+            changes.putAll(ownBallots.forget(result.question()));
             local.observe(new DecisionEvent.Decided(result, certificate.block().height(), certificate.round()));
         }
-        changes.putAll(answers.trim(question -> questions.get(question) != null));
+        changes.putAll(ownBallots.trim(question -> questions.get(question) != null));
     }
 
-    /** Takes the text of a question that was closed before its entry arrived. */
+    /** Stores a question whose entry arrived after its result. */
     void closedEarlier(AskedQuestion asked) {
         if (chain != null) {
             store.keepSoon(chain.add(asked));
-            old.closed(asked, chain.closedAt(asked.id()));
+            oldEntries.closed(asked, chain.closedAt(asked.id()));
             changed();
         }
     }
 
-    /** Discards what followed from blocks that were rolled back. The questions are then read from the state again. */
+    /** Discards state derived from rolled-back blocks. The questions are then read from their entries again. */
     private void rolledBack(boolean isLast) {
         questions.held().forEach(questions::remove);
-        old.clear();
-        if (isLast && voting != null) {
+        oldEntries.clear();
+        if (isLast && voter != null) {
             store.keepSoon(Collections.singletonMap(OpenBlock.STATE, Bytes.NONE));
-            voting.discardBlocks();
+            voter.discardBlocks();
         }
     }
 
-    /** Ends the epoch. The agent may have to wait for the next one. */
+    /** Finishes the epoch, and enters the next one if it is known. */
     private void succeed(@Nullable SignedEpoch next) {
         if (next != null) {
             enter(next);
             return;
         }
-        if (voting != null) {
-            voting.end();
+        if (voter != null) {
+            voter.end();
         }
-        onProgress.run(); // the epoch may have come before its certificate
+        onProgress.run(); // the next epoch's entry may have arrived before the certificate
     }
 
-    /** Returns the epoch that a block names behind the last one; null if the agent has to hear of it first. */
+    /** Returns the epoch that a block names; null if it names none, or one that is unknown and cannot be derived. */
     private @Nullable SignedEpoch next(Block block) {
         SignedEpoch known = epochs.get(block.nextEpoch());
-        if (known != null || successors == null || block.nextEpoch().isZero()) {
+        if (known != null || nextEpoch == null || block.nextEpoch().isZero()) {
             return known;
         }
-        Epoch derived = chain != null && chain.height() == block.height() ? successors.after(block) : null;
+        Epoch derived = chain != null && chain.height() == block.height() ? nextEpoch.after(block) : null;
         SignedEpoch next = derived == null ? null : new SignedEpoch(derived, Bytes.NONE);
         if (next != null) {
             store.keepSoon(epochs.learn(next));

@@ -38,10 +38,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent's part in the decisions of its swarm. It learns of voters, questions and certificates as entries. If it is a voter
- * itself, {@link Voter} does the rest.
+ * An agent's entry point to voting. Dispatches the entries that carry epochs, questions and certificates, and forwards
+ * messages and votes to the {@link Voter} if the agent has one.
  *
- * <p>An agent that knows of no open question sets no timer and sends nothing.
+ * <p>An agent without open questions sets no timer and sends nothing.
  */
 public final class Decisions {
     private final AgentContext local;
@@ -51,19 +51,19 @@ public final class Decisions {
     private final Hash identity;
     private final Questions questions;
     private final Passports passports;
-    private final ChainFollower course;
+    private final ChainFollower follower;
     private final DroppedQuestions droppedQuestions;
     private final QuestionIntake questionIntake;
     private final CertificateIntake certificateIntake;
 
     private boolean isStale;
-    private boolean isLooking;
+    private boolean isScanning;
 
     /**
-     * The part of an agent that has not started.
+     * Creates an instance that is idle until {@link #start}.
      *
-     * @param authority the public key that vouches for the first voters
-     * @param store where the host keeps the agent's votes
+     * @param authority the public key that signs voter sets
+     * @param store durable storage for votes and results
      */
     public Decisions(
             AgentContext local,
@@ -79,12 +79,12 @@ public final class Decisions {
         this.questions = new Questions(this::isUndecided, local::nowMillis);
         this.identity = VoterDirectory.identity(own.publicKey(), hasher());
         this.passports = new Passports(authority, signatures, hasher());
-        this.course =
-                new ChainFollower(local, settings, own, signatures, this.store, questions, passports, this::lookAgain);
-        OpenLists lists = new OpenLists(local, settings, own.publicKey(), course.epochs());
+        this.follower =
+                new ChainFollower(local, settings, own, signatures, this.store, questions, passports, this::rescan);
+        OpenLists lists = new OpenLists(local, settings, own.publicKey(), follower.epochs());
         this.droppedQuestions = new DroppedQuestions(local, this.store);
-        this.questionIntake = new QuestionIntake(local, course, questions, lists, droppedQuestions);
-        this.certificateIntake = new CertificateIntake(local, settings, signatures, course);
+        this.questionIntake = new QuestionIntake(local, follower, questions, lists, droppedQuestions);
+        this.certificateIntake = new CertificateIntake(local, settings, signatures, follower);
     }
 
     private Hasher hasher() {
@@ -93,201 +93,201 @@ public final class Decisions {
 
     // --- inputs ----------------------------------------------------------------------------------------------------
 
-    /** Goes on where the agent was before a restart. */
+    /** Restores the state persisted before a restart. */
     public void start() {
-        Map<String, Bytes> kept = store.open(authority, signatures, hasher());
-        droppedQuestions.recall(kept);
-        course.recall(kept);
-        lookAgain();
+        Map<String, Bytes> records = store.open(authority, signatures, hasher());
+        droppedQuestions.restore(records);
+        follower.restore(records);
+        rescan();
     }
 
     /**
-     * Looks at all entries again, since what came earlier can be judged now. What is learnt thereby may ask for it once more, which
-     * happens here and not within: an agent that joins late goes through many epochs.
+     * Evaluates all entries again, since some could not be verified when they arrived. Loops instead of recursing: a
+     * scan can trigger another, and an agent that joins late passes through many epochs.
      */
-    private void lookAgain() {
+    private void rescan() {
         isStale = true;
-        if (isLooking) {
+        if (isScanning) {
             return;
         }
-        isLooking = true;
+        isScanning = true;
         try {
             while (isStale) {
                 isStale = false;
                 local.state().forEach(Scope.SWARM, this::learnt);
-                Chain chain = course.chain();
+                Chain chain = follower.chain();
                 if (chain != null) {
                     questionIntake.reopenDropped(chain);
                 }
             }
         } finally {
-            isLooking = false;
+            isScanning = false;
         }
     }
 
-    /** Takes a message of another voter. */
+    /** Handles a message from another voter. */
     public void receive(Bytes body, long sender, Reply reply) {
         Content content = DecisionCodec.read(body, hasher());
-        Voter voting = course.voting();
+        Voter voter = follower.voter();
         if (content == null) {
             local.observe(new DecisionEvent.Refused(sender, DecisionEvent.Reason.MALFORMED));
-        } else if (voting != null) {
-            voting.receive(content, sender, reply);
+        } else if (voter != null) {
+            voter.receive(content, sender, reply);
         }
     }
 
-    /** Takes a timer of {@link TimerKinds#DECISIONS} or {@link TimerKinds#AGREEMENT}. */
+    /** Handles a timer of kind {@link TimerKinds#DECISIONS} or {@link TimerKinds#AGREEMENT}. */
     public void fire(long token) {
-        Voter voting = course.voting();
-        Chain chain = course.chain();
+        Voter voter = follower.voter();
+        Chain chain = follower.chain();
         if (token == ChainPublisher.TIMER) {
-            course.notices().fire();
+            follower.publisher().fire();
         } else if (token == QuestionIntake.TIMER && chain != null) {
             questionIntake.fire(chain);
-        } else if (voting != null) {
-            voting.fire(token);
+        } else if (voter != null) {
+            voter.fire(token);
         }
     }
 
-    /** Does what an input left to do. Nothing else may be about to be sent. */
+    /** Runs the work that the last input deferred. No other datagram may be under construction. */
     public void settle() {
-        Chain chain = course.chain();
+        Chain chain = follower.chain();
         do {
-            settleVoting();
+            settleVoter();
         } while (chain != null && questionIntake.review(chain));
         questionIntake.settle();
-        course.notices().settle();
+        follower.publisher().settle();
     }
 
-    private void settleVoting() {
+    private void settleVoter() {
         Voter settled = null;
-        Voter voting = course.voting();
-        while (voting != null && !voting.equals(settled)) { // the end of one epoch is the beginning of the next
-            voting.settle();
-            settled = voting;
-            voting = course.voting();
+        Voter voter = follower.voter();
+        while (voter != null && !voter.equals(settled)) { // settling may end the epoch and create a new voter
+            voter.settle();
+            settled = voter;
+            voter = follower.voter();
         }
     }
 
-    // --- what entries say ------------------------------------------------------------------------------------------
+    // --- entries ---------------------------------------------------------------------------------------------------
 
-    /** Takes an entry that is new in the state. */
+    /** Handles an entry that is new in the state. */
     public void learnt(Entry entry) {
         if (entry.scope() != Scope.SWARM || !OwnedKey.isOwned(entry.keyBytes())) {
             return;
         }
         String name = DecisionNames.of(entry);
-        Voter voting = course.voting();
-        Chain chain = course.chain();
+        Voter voter = follower.voter();
+        Chain chain = follower.chain();
         if (name.startsWith(DecisionNames.QUESTION) && chain != null) {
-            questionIntake.learntQuestion(entry, chain);
+            questionIntake.onQuestionEntry(entry, chain);
         } else if (name.startsWith(DecisionNames.CERTIFICATE) && chain != null) {
             certificateIntake.learnt(entry, chain);
         } else if (name.startsWith(DecisionNames.OPEN)) {
-            questionIntake.learntList(entry);
+            questionIntake.onListEntry(entry);
         } else if (name.startsWith(DecisionNames.EPOCH)) {
-            learntEpoch(entry);
+            onEpochEntry(entry);
         } else if (name.startsWith(DecisionNames.EVIDENCE)) {
-            learntEvidence(entry);
-        } else if (name.equals(DecisionNames.VOTER) && voting != null) {
-            voting.isAt(entry.owner(), Bytes.of(entry.value()));
+            onEvidenceEntry(entry);
+        } else if (name.equals(DecisionNames.VOTER) && voter != null) {
+            voter.isAt(entry.owner(), Bytes.of(entry.value()));
         } else {
-            learntPassportOrRevocation(name, entry);
+            onPassportOrRevocation(name, entry);
         }
     }
 
-    private void learntPassportOrRevocation(String name, Entry entry) {
+    private void onPassportOrRevocation(String name, Entry entry) {
         if (passports.learnt(name, entry)) {
-            course.changed();
+            follower.changed();
         }
         if (passports.knownRevocation(entry) != null) {
-            course.notices().learnt(name);
+            follower.publisher().learnt(name);
         }
     }
 
-    /** Takes another agent's entry that clock repair removed from the state. */
+    /** Handles another agent's entry that clock repair removed from the state. */
     public void dropped(Entry entry) {
-        Chain chain = course.chain();
+        Chain chain = follower.chain();
         if (chain != null
                 && entry.scope() == Scope.SWARM
                 && OwnedKey.isOwned(entry.keyBytes())
                 && !entry.isTombstone()) {
             questionIntake.dropped(entry);
-            course.republisher().dropped(DecisionNames.of(entry), passports.knownRevocation(entry), chain);
+            follower.republisher().dropped(DecisionNames.of(entry), passports.knownRevocation(entry), chain);
         }
     }
 
-    private void learntEpoch(Entry entry) {
+    private void onEpochEntry(Entry entry) {
         SignedEpoch found = SignedEpoch.read(Bytes.of(entry.value()), hasher());
         if (found == null) {
-            course.republisher().deleted(DecisionNames.of(entry));
+            follower.republisher().deleted(DecisionNames.of(entry));
             return;
         }
         Epoch epoch = found.epoch();
-        Chain now = course.chain();
-        Epochs epochs = course.epochs();
+        Chain now = follower.chain();
+        Epochs epochs = follower.epochs();
         boolean isNamed = now != null && now.successor().equals(epoch.hash());
-        boolean isByAuthority = found.isBy(authority, signatures, hasher());
-        SignedEpoch sound = isByAuthority ? found : new SignedEpoch(epoch, Bytes.NONE);
-        if (isNamed || isByAuthority) {
-            store.keepSoon(epochs.learn(sound));
+        boolean isSignedByAuthority = found.isBy(authority, signatures, hasher());
+        SignedEpoch verified = isSignedByAuthority ? found : new SignedEpoch(epoch, Bytes.NONE);
+        if (isNamed || isSignedByAuthority) {
+            store.keepSoon(epochs.learn(verified));
         }
         if (epochs.get(epoch.hash()) != null) {
-            course.notices().learnt(DecisionNames.epoch(epoch));
+            follower.publisher().learnt(DecisionNames.epoch(epoch));
         }
-        if (isNamed || (now == null && isByAuthority && epoch.number() == 0)) {
-            course.enter(sound);
-        } else if (isByAuthority) {
-            course.changed();
+        if (isNamed || (now == null && isSignedByAuthority && epoch.number() == 0)) {
+            follower.enter(verified);
+        } else if (isSignedByAuthority) {
+            follower.changed();
         }
     }
 
-    private void learntEvidence(Entry entry) {
+    private void onEvidenceEntry(Entry entry) {
         Evidence evidence = Evidence.read(Bytes.of(entry.value()), hasher());
-        SignedEpoch of = evidence == null ? null : course.epochs().of(evidence.epoch());
+        SignedEpoch of = evidence == null ? null : follower.epochs().of(evidence.epoch());
         if (evidence == null || of == null || !evidence.proves(of.epoch(), signatures, hasher())) {
             return;
         }
-        course.notices().learnt(DecisionNames.evidence(evidence));
-        boolean _ = course.accuse(evidence);
-        Chain now = course.chain();
+        follower.publisher().learnt(DecisionNames.evidence(evidence));
+        boolean _ = follower.accuse(evidence);
+        Chain now = follower.chain();
         if (entry.owner() == local.id() && now != null) {
-            course.old().add(now.height(), Bytes.of(entry.keyBytes()));
+            follower.oldEntries().add(now.height(), Bytes.of(entry.keyBytes()));
         }
     }
 
     private boolean isUndecided(OpenQuestion question) {
-        Chain chain = course.chain();
+        Chain chain = follower.chain();
         return chain != null && questionIntake.isUndecided(question, chain);
     }
 
-    // --- what the application wants --------------------------------------------------------------------------------
+    // --- application requests --------------------------------------------------------------------------------------
 
-    /** Answers a question in this agent's name. It answers each question once. */
+    /** Casts this agent's ballot. An agent cannot change its choice for a question. */
     public VoteOutcome vote(long nowNanos, Hash question, int choice) {
         local.now(nowNanos);
-        Voter voting = course.voting();
-        if (voting == null) {
+        Voter voter = follower.voter();
+        if (voter == null) {
             return VoteOutcome.NOT_A_VOTER;
         }
-        if (!voting.hasVote()) {
+        if (!voter.hasVote()) {
             return VoteOutcome.BARRED;
         }
-        VoteOutcome outcome = voting.vote(question, choice);
-        course.changed();
-        voting.settle();
+        VoteOutcome outcome = voter.vote(question, choice);
+        follower.changed();
+        voter.settle();
         return outcome;
     }
 
-    /** Returns whether the agent may ask one more question. */
+    /** Returns whether the quota and the rate limit allow this agent another question. */
     public boolean hasRoom() {
-        Chain chain = course.chain();
+        Chain chain = follower.chain();
         return chain != null && questionIntake.mayAsk(chain);
     }
 
-    /** Returns a key under which this agent may ask a question now. It includes the time and the last block. */
+    /** Returns the key for a question asked now. It encodes the time and the last block. */
     public byte[] questionKey(String name) {
-        Chain chain = course.chain();
+        Chain chain = follower.chain();
         return DecisionNames.key(
                 identity,
                 chain == null
@@ -296,37 +296,37 @@ public final class Decisions {
     }
 
     /**
-     * Returns the value that cancels a question when it is written under the question's key; null unless the question is open
-     * and this agent asked it.
+     * Returns the value that cancels a question when written under its key; null unless the question is open and this
+     * agent is its author.
      */
     public @Nullable Bytes withdrawal(Hash question) {
         OpenQuestion open = questions.get(question);
         return open == null || open.asked().author() != local.id() ? null : QuestionEntry.cancellation(open);
     }
 
-    /** Returns the key under which this agent tells the swarm an epoch. */
+    /** Returns the key under which this agent publishes an epoch. */
     public byte[] epochKey(Epoch epoch) {
         return DecisionNames.key(identity, DecisionNames.epoch(epoch));
     }
 
-    /** Returns a number that changes with everything that {@link #view} shows. */
+    /** Returns a counter that changes whenever {@link #view} does. */
     public long version() {
-        return course.version();
+        return follower.version();
     }
 
-    /** Returns what this agent knows of questions and results. */
+    /** Returns a snapshot of the epochs, questions and results known to this agent. */
     public DecisionView view() {
-        Chain chain = course.chain();
-        Voter voting = course.voting();
+        Chain chain = follower.chain();
+        Voter voter = follower.voter();
         return chain == null
                 ? DecisionView.NONE
                 : DecisionView.of(
-                        course.epochs(), chain, questions, course.accusations(), voting == null ? -1 : voting.self());
+                        follower.epochs(), chain, questions, follower.evidencePool(), voter == null ? -1 : voter.self());
     }
 
-    /** Returns whether the agent has anything to do for decisions. If not, it sets no timer. */
+    /** Returns whether a publication, an agreement or a voter's open question is pending. */
     boolean isBusy() {
-        Voter voting = course.voting();
-        return !course.notices().isDone() || (voting != null && voting.isBusy());
+        Voter voter = follower.voter();
+        return !follower.publisher().isDone() || (voter != null && voter.isBusy());
     }
 }

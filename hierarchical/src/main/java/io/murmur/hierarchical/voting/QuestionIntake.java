@@ -26,27 +26,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the entries of questions into open questions. A question is <i>deferred</i> while it may have a result from before the
- * agent's horizon, or while its author's quota is used up. A deferred question is not shown and costs one small record beside its
- * entry.
+ * Turns question entries into open questions. A question is <i>deferred</i> while it may have a result before the
+ * agent's horizon, or while its author's quota is exhausted. A deferred question is hidden, and costs one small record
+ * in addition to its entry.
  */
 final class QuestionIntake {
 
-    /** The timer of the periodic check. Those of {@code Notices} and of voters have lower numbers. */
+    /** The timer of the periodic check. The timers of the publisher and the voter have lower numbers. */
     static final long TIMER = Timer.token(TimerKinds.DECISIONS, 1L << Integer.SIZE);
 
     private static final long CHECK_NANOS = 10_000_000_000L;
 
-    /** A question whose entry is gone is dropped at this check: voters that never saw it cannot agree to a result. */
+    /** A question is dropped after this many checks without its entry: voters that never saw it cannot decide it. */
     private static final int CHECKS_WITHOUT_ENTRY_MAX = 4;
 
-    /** An agent without a vote may ask one question in this time, on average. */
+    /** The sustained rate limit for an agent without a vote: one question per interval. */
     private static final long ASK_INTERVAL_NANOS = 1_000_000_000L;
 
     private static final int ASK_BURST = 250;
 
     private final AgentContext local;
-    private final ChainFollower course;
+    private final ChainFollower follower;
     private final Questions questions;
     private final OpenLists lists;
     private final DroppedQuestions dropped;
@@ -56,27 +56,27 @@ final class QuestionIntake {
     private long publishedCheckpoint = -1;
     private boolean isStale;
     private boolean isTicking;
-    /** The time until which this agent has used its rate of questions. */
+    /** The time up to which this agent has consumed its rate limit. */
     private long askedUntilNanos;
 
     private record Deferred(Hash id, QuestionOrigin origin, long author, long endMillis) {}
 
     QuestionIntake(
-            AgentContext local, ChainFollower course, Questions questions, OpenLists lists, DroppedQuestions dropped) {
+            AgentContext local, ChainFollower follower, Questions questions, OpenLists lists, DroppedQuestions dropped) {
         this.local = local;
-        this.course = course;
+        this.follower = follower;
         this.questions = questions;
         this.lists = lists;
         this.dropped = dropped;
     }
 
-    /** Returns whether this agent may ask one more question. */
+    /** Returns whether the quota and the rate limit allow this agent another question. */
     boolean mayAsk(Chain chain) {
         boolean isWithinRate = askedUntilNanos - local.nowNanos() <= (ASK_BURST - 1) * ASK_INTERVAL_NANOS;
         return (isWithinRate || chain.isVoter(local.id())) && questions.mayAsk(local.id(), chain.voterIds());
     }
 
-    /** Returns whether no block holds a result of an open question, including the blocks that this agent lacks. */
+    /** Returns whether the question provably has no result, not even in blocks that this agent lacks. */
     boolean isUndecided(OpenQuestion question, Chain chain) {
         if (!hasNoResultBefore(question, chain.complete(), chain)) {
             return false;
@@ -97,24 +97,24 @@ final class QuestionIntake {
 
     // --- entries ---------------------------------------------------------------------------------------------------
 
-    void learntList(Entry entry) {
+    void onListEntry(Entry entry) {
         lists.learnt(entry);
         isStale = true;
     }
 
-    void learntQuestion(Entry entry, Chain chain) {
+    void onQuestionEntry(Entry entry, Chain chain) {
         dropped.remove(Bytes.of(entry.keyBytes()));
         readQuestion(entry, chain);
     }
 
-    /** Keeps an entry that clock repair removed from the state, if its question is open. */
+    /** Retains an entry that clock repair removed from the state, if its question is open. */
     void dropped(Entry entry) {
         if (isOpen(Bytes.of(entry.keyBytes()))) {
             dropped.add(entry);
         }
     }
 
-    /** Opens the questions of dropped entries again, after a restart or a rollback. */
+    /** Reopens the questions of dropped entries after a restart or a rollback. */
     void reopenDropped(Chain chain) {
         dropped.entries().forEach(entry -> readQuestion(entry, chain));
     }
@@ -129,8 +129,8 @@ final class QuestionIntake {
         OpenQuestion before = questions.at(key);
         deferred.remove(key);
         if (before != null && (read == null || !before.id().equals(read.asked().id()))) {
-            before.orphan(); // its author deleted it, or wrote another question in its place
-            course.changed();
+            before.orphan(); // the author deleted or overwrote it
+            follower.changed();
         }
         if (read == null) {
             return;
@@ -140,10 +140,10 @@ final class QuestionIntake {
         if (known != null) {
             if (read.isCancelled() && !known.isCancelled()) {
                 known.cancel();
-                course.changed();
+                follower.changed();
             }
         } else if (chain.isClosed(asked.id())) {
-            course.closedEarlier(asked);
+            follower.closedEarlier(asked);
         } else if (hasNoResultBefore(asked.id(), read.origin(), chain.horizon(), chain)
                 && questions.hasRoom(asked.author(), chain.voterIds())) {
             open(read);
@@ -164,12 +164,12 @@ final class QuestionIntake {
             askedUntilNanos = Math.clamp(askedUntilNanos, nowNanos, nowNanos + (ASK_BURST - 1) * ASK_INTERVAL_NANOS)
                     + ASK_INTERVAL_NANOS;
         }
-        Voter voting = course.voting();
-        if (voting != null) {
-            voting.asked(open);
+        Voter voter = follower.voter();
+        if (voter != null) {
+            voter.asked(open);
         }
         local.observe(new DecisionEvent.Asked(asked.id(), asked.author()));
-        course.changed();
+        follower.changed();
     }
 
     private void defer(AskedQuestion asked, QuestionOrigin origin) {
@@ -181,9 +181,9 @@ final class QuestionIntake {
         return local.state().get(Scope.SWARM, key.toArray(), local.tools().hasher());
     }
 
-    // --- after blocks, and from time to time -----------------------------------------------------------------------
+    // --- periodic review -------------------------------------------------------------------------------------------
 
-    /** Judges all questions again if the chain or the lists have changed. Returns whether it did. */
+    /** Evaluates all questions again if the chain or the lists have changed. Returns whether it did. */
     boolean review(Chain chain) {
         if (!isStale && reviewedVersion == chain.version()) {
             return false;
@@ -202,7 +202,7 @@ final class QuestionIntake {
         if (publishedCheckpoint != lists.checkpoint(chain)) {
             publish(chain);
         }
-        course.changed();
+        follower.changed();
         return true;
     }
 
@@ -218,7 +218,7 @@ final class QuestionIntake {
                 deferred.remove(each.getKey());
                 Entry entry = entry(each.getKey());
                 if (entry != null) {
-                    learntQuestion(entry, chain);
+                    onQuestionEntry(entry, chain);
                 }
             } else if (!isOpen
                     && question.author == local.id()
@@ -229,13 +229,13 @@ final class QuestionIntake {
     }
 
     private void publish(Chain chain) {
-        if (chain.complete().equals(chain.horizon())) { // else it is tried again when the missing blocks arrive
+        if (chain.complete().equals(chain.horizon())) { // otherwise retry when the missing blocks arrive
             publishedCheckpoint = lists.checkpoint(chain);
         }
         lists.publish(chain, questions.held().stream().filter(question -> isUndecided(question, chain)));
     }
 
-    /** Sets the timer as long as a question is open. */
+    /** Schedules the periodic check while any question is open. */
     void settle() {
         if (!isTicking && !questions.isEmpty()) {
             isTicking = true;
@@ -243,19 +243,19 @@ final class QuestionIntake {
         }
     }
 
-    /** Drops questions whose entries have been gone for a while, and brings this voter's list up to date. */
+    /** Drops questions whose entries have been missing too long, and updates this voter's list. */
     void fire(Chain chain) {
         isTicking = false;
         for (OpenQuestion question : questions.held()) {
             if (question.countLateCheck(isLate(question, chain))) {
-                course.changed();
+                follower.changed();
             }
             Entry entry = entry(question.asked().key());
             if (question.countCheck(question.isOrphan() || entry == null) >= CHECKS_WITHOUT_ENTRY_MAX) {
                 questions.remove(question);
                 isStale = true;
                 if (entry != null) {
-                    learntQuestion(entry, chain); // its author may have written it again
+                    onQuestionEntry(entry, chain); // the author may have rewritten it
                 }
             }
         }
@@ -263,8 +263,8 @@ final class QuestionIntake {
     }
 
     /**
-     * Returns whether voters that lack old blocks have no proof that a question is still open. Before it is due, missing lists are
-     * not enough: voters of release a3b3cb8 publish none.
+     * Returns whether voters that lack old blocks have no proof that a question is still open. Missing lists count only
+     * once the question is due, because voters of release 0.2 publish none.
      */
     private boolean isLate(OpenQuestion question, Chain chain) {
         boolean isDue = question.isCancelled() || question.endMillis() <= local.nowMillis();

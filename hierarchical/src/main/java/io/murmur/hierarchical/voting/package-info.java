@@ -1,8 +1,25 @@
 /**
- * How a swarm decides: questions, ballots, and certificates that anybody can check.
+ * Byzantine fault-tolerant voting: questions, ballots and verifiable certificates.
  *
- * <p>The way in is {@link io.murmur.hierarchical.voting.Decisions}, an agent's part in it. {@link
- * io.murmur.hierarchical.voting.proof.CertificateCheck} needs no agent.
+ * <p>Each class below owns the next. A ballot travels down the list:
+ * <ol>
+ * <li>{@link io.murmur.hierarchical.voting.Decisions} is the entry point, one for each agent. It dispatches entries,
+ *     messages, timers and the application's votes.
+ * <li>{@code ChainFollower} owns the {@link io.murmur.hierarchical.voting.chain.Chain} of decided blocks and switches
+ *     epochs. It lives as long as the agent.
+ * <li>{@link io.murmur.hierarchical.voting.voter.Voter} lives for one epoch, and only if the agent is in that epoch's
+ *     voter set.
+ * <li>{@code BallotBox} signs, persists and broadcasts this agent's ballot, and verifies those of other voters. It adds
+ *     both to the {@link io.murmur.hierarchical.voting.chain.OpenQuestion}.
+ * </ol>
+ *
+ * <p>The result travels back up. Once a question is ripe, the {@code Voter} runs a Tendermint
+ * {@link io.murmur.hierarchical.voting.agreement.Agreement} for the next height. It passes the certificate to the
+ * {@code ChainFollower}, which commits the block, and to the
+ * {@link io.murmur.hierarchical.voting.chain.ChainPublisher}, which writes it as an entry. At other agents that entry
+ * reaches the {@code ChainFollower} through {@code Decisions} and {@code CertificateIntake}.
+ *
+ * <p>Read the packages in this order: {@code agreement}, {@code epoch}, {@code proof}, {@code chain}, {@code voter}.
  */
 @NullMarked
 package io.murmur.hierarchical.voting;

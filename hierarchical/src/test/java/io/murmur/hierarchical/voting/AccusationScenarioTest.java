@@ -23,10 +23,10 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A voter that signs two things is found out, loses its vote, and the others go on. */
+/** An equivocating voter is detected and barred, and the others continue. */
 class AccusationScenarioTest {
     private static final int VOTERS = 7;
-    private static final int LIAR = 6;
+    private static final int BYZANTINE = 6;
     private static final int ACCEPT = 1;
     private static final int REJECT = 2;
 
@@ -44,24 +44,24 @@ class AccusationScenarioTest {
         Epoch epoch = swarm.epoch();
         for (int voter = 0; voter < VOTERS; voter++) {
             assertEquals(
-                    voter == LIAR ? 0 : 1,
+                    voter == BYZANTINE ? 0 : 1,
                     epoch.voters().get(swarm.voter(voter)).weight(),
                     "voter " + voter);
         }
     }
 
-    private static void liesAbout(DecidingSwarm swarm, Hash question) {
-        for (int voter = 0; voter < LIAR; voter++) {
+    private static void sendConflictingBallots(DecidingSwarm swarm, Hash question) {
+        for (int voter = 0; voter < BYZANTINE; voter++) {
             int choice = voter % 2 == 0 ? ACCEPT : REJECT;
-            swarm.tell(LIAR, voter, new Content.OfBallot(swarm.ballot(LIAR, question, choice)));
+            swarm.tell(BYZANTINE, voter, new Content.OfBallot(swarm.ballot(BYZANTINE, question, choice)));
         }
     }
 
-    /** Voters find out that they heard different answers when they count them. */
-    private static Hash lie(DecidingSwarm swarm) {
+    /** The voters detect the conflicting ballots when they tally them. */
+    private static Hash equivocate(DecidingSwarm swarm) {
         Hash question = swarm.ask(0, "roll out v2", 60);
         swarm.run(1);
-        liesAbout(swarm, question);
+        sendConflictingBallots(swarm, question);
         for (int voter = 0; voter < 5; voter++) {
             assertEquals(VoteOutcome.CAST, swarm.vote(voter, question, ACCEPT));
         }
@@ -69,40 +69,40 @@ class AccusationScenarioTest {
     }
 
     @Test
-    void twoAnswersCostAVoterItsVote() {
+    void conflictingBallotsBarAVoter() {
         DecidingSwarm swarm = new DecidingSwarm(9, VOTERS, 1);
-        Hash question = lie(swarm);
+        Hash question = equivocate(swarm);
         assertBarred(swarm);
         assertTrue(swarm.decide(question, 20));
-        assertEquals(0, swarm.result(0, question).answer(swarm.voter(LIAR)));
+        assertEquals(0, swarm.result(0, question).answer(swarm.voter(BYZANTINE)));
     }
 
     @Test
-    void twoVotesInOneRoundCostAVoterItsVote() {
+    void conflictingPrevotesBarAVoter() {
         DecidingSwarm swarm = new DecidingSwarm(VOTERS, VOTERS, 2);
         for (long block = 1; block <= 2; block++) {
             BlockChoice choice = new BlockChoice(Hash.of(block, 0, 0, 0), -1);
-            Vote vote = new Vote(0, 0, swarm.voter(LIAR), Phase.PREVOTE, choice, Bytes.NONE);
+            Vote vote = new Vote(0, 0, swarm.voter(BYZANTINE), Phase.PREVOTE, choice, Bytes.NONE);
             Vote signed =
-                    vote.signed(swarm.signature(LIAR, vote.subject(swarm.epoch().hash(), hasher)));
-            swarm.tell(LIAR, 0, new Content.OfAgreement(0, signed));
+                    vote.signed(swarm.signature(BYZANTINE, vote.subject(swarm.epoch().hash(), hasher)));
+            swarm.tell(BYZANTINE, 0, new Content.OfAgreement(0, signed));
         }
         assertBarred(swarm);
     }
 
     @Test
-    void oneThatJoinsLaterLearnsWhoHasAVote() {
+    void aNewAgentLearnsThatAVoterIsBarred() {
         DecidingSwarm swarm = new DecidingSwarm(VOTERS, VOTERS, 3);
-        Hash _ = lie(swarm);
+        Hash _ = equivocate(swarm);
         assertBarred(swarm);
         swarm.join();
         assertBarred(swarm);
     }
 
     @Test
-    void allRememberItThroughACrash() {
+    void aVoterStaysBarredAfterAllAgentsRestart() {
         DecidingSwarm swarm = new DecidingSwarm(VOTERS, VOTERS, 4);
-        Hash _ = lie(swarm);
+        Hash _ = equivocate(swarm);
         assertBarred(swarm);
         for (int agent = 0; agent < VOTERS; agent++) {
             swarm.swarm().crash(agent);
@@ -115,9 +115,9 @@ class AccusationScenarioTest {
     }
 
     @Test
-    void aStrangerFollowsTheVotersToTheirNewWeights() {
+    void aThirdPartyCanVerifyTheEvidenceAndTheNewWeights() {
         DecidingSwarm swarm = new DecidingSwarm(VOTERS, VOTERS, 5);
-        Hash _ = lie(swarm);
+        Hash _ = equivocate(swarm);
         assertBarred(swarm);
         DecisionView view = swarm.decisions(0).view();
         EpochTrail trail = Objects.requireNonNull(view.trail(1));
@@ -127,10 +127,10 @@ class AccusationScenarioTest {
         CertificateCheck check = new CertificateCheck(swarm.signatures(), hasher);
         assertNull(check.refusal(trail, DecidingSwarm.AUTHORITY));
 
-        Evidence evidence = Objects.requireNonNull(view.evidence().get(DecidingSwarm.key(LIAR)));
-        ProvenLie lie = new ProvenLie(Objects.requireNonNull(view.trail(0)), evidence);
-        assertNull(lie.refusal(DecidingSwarm.AUTHORITY, swarm.signatures(), hasher));
-        assertEquals(DecidingSwarm.key(LIAR), lie.key());
-        assertEquals(lie, ProvenLie.read(lie.encode(), hasher));
+        Evidence evidence = Objects.requireNonNull(view.evidence().get(DecidingSwarm.key(BYZANTINE)));
+        ProvenLie proof = new ProvenLie(Objects.requireNonNull(view.trail(0)), evidence);
+        assertNull(proof.refusal(DecidingSwarm.AUTHORITY, swarm.signatures(), hasher));
+        assertEquals(DecidingSwarm.key(BYZANTINE), proof.key());
+        assertEquals(proof, ProvenLie.read(proof.encode(), hasher));
     }
 }

@@ -39,8 +39,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What voters signed, with other bytes in it, is refused. {@code -Dmurmur.changes=1000000} tries more than a build does; a million
- * take some minutes.
+ * Mutated messages, certificates and evidence are rejected. {@code -Dmurmur.changes=1000000} runs more mutations than a
+ * build does, and takes some minutes.
  */
 class ChangedBytesTest {
     private static final int CHANGES = Integer.getInteger("murmur.changes", 3_000);
@@ -88,19 +88,19 @@ class ChangedBytesTest {
                 0, proposal.signed(keys.get(voter).sign(proposal.subject(epoch.hash(), hasher))));
     }
 
-    /** All that honest voters say in some rounds: one thing of each kind. */
+    /** The messages of honest voters over three rounds: one of each type per voter and round. */
     private List<Content> honest() {
-        List<Content> said = new ArrayList<>();
+        List<Content> messages = new ArrayList<>();
         for (int voter = 0; voter < VOTERS; voter++) {
-            said.add(ballot(voter, 1 + voter % 3));
+            messages.add(ballot(voter, 1 + voter % 3));
             for (int round = 0; round < 3; round++) {
                 Block block = block(round);
-                said.add(proposal(voter, round, block));
-                said.add(new Content.OfAgreement(0, vote(voter, round, Phase.PREVOTE, block)));
-                said.add(new Content.OfAgreement(0, vote(voter, round, Phase.PRECOMMIT, block)));
+                messages.add(proposal(voter, round, block));
+                messages.add(new Content.OfAgreement(0, vote(voter, round, Phase.PREVOTE, block)));
+                messages.add(new Content.OfAgreement(0, vote(voter, round, Phase.PRECOMMIT, block)));
             }
         }
-        return said;
+        return messages;
     }
 
     private byte[] changed(byte[] good) {
@@ -111,7 +111,7 @@ class ChangedBytesTest {
         return bad;
     }
 
-    private boolean isGenuine(Content content) {
+    private boolean isAuthentic(Content content) {
         return switch (content) {
             case Content.OfBallot(var ballot) ->
                 ballot.voter() < VOTERS
@@ -130,21 +130,21 @@ class ChangedBytesTest {
     }
 
     @Test
-    void noChangedMessageIsGenuine() {
-        List<Content> said = honest();
-        said.forEach(content -> assertTrue(isGenuine(content)));
+    void noMutatedMessageVerifies() {
+        List<Content> messages = honest();
+        messages.forEach(content -> assertTrue(isAuthentic(content)));
         for (int change = 0; change < CHANGES; change++) {
-            Content good = said.get(change % said.size());
+            Content good = messages.get(change % messages.size());
             Content bad = DecisionCodec.read(
                     Bytes.of(changed(DecisionCodec.write(good).toArray())), hasher);
-            // the number of an epoch is not signed: its hash is
+            // the signature covers the epoch's hash, not its number
             assertTrue(
-                    bad == null || bad.epoch() != 0 || bad.equals(good) || !isGenuine(bad), () -> good + " as " + bad);
+                    bad == null || bad.epoch() != 0 || bad.equals(good) || !isAuthentic(bad), () -> good + " as " + bad);
         }
     }
 
     @Test
-    void noChangedCertificateIsAccepted() {
+    void noMutatedCertificateVerifies() {
         List<Vote> precommits = IntStream.range(0, 3)
                 .mapToObj(voter -> vote(voter, 0, Phase.PRECOMMIT, block(5)))
                 .toList();
@@ -161,21 +161,21 @@ class ChangedBytesTest {
     }
 
     @Test
-    void noChangedEvidenceAccusesAnybody() {
-        List<Evidence> lies = new ArrayList<>();
-        lies.add(Evidence.of(ballot(1, 1), ballot(1, 2)));
-        lies.add(Evidence.of(proposal(2, 0, block(1)), proposal(2, 0, block(2))));
-        lies.add(Evidence.of(
+    void noMutatedEvidenceVerifies() {
+        List<Evidence> equivocations = new ArrayList<>();
+        equivocations.add(Evidence.of(ballot(1, 1), ballot(1, 2)));
+        equivocations.add(Evidence.of(proposal(2, 0, block(1)), proposal(2, 0, block(2))));
+        equivocations.add(Evidence.of(
                 new Content.OfAgreement(0, vote(3, 1, Phase.PREVOTE, block(1))),
                 new Content.OfAgreement(0, vote(3, 1, Phase.PREVOTE, block(2)))));
-        for (Evidence lie : lies) {
-            assertNotNull(lie);
-            Bytes good = new ProvenLie(trail, lie).encode();
+        for (Evidence evidence : equivocations) {
+            assertNotNull(evidence);
+            Bytes good = new ProvenLie(trail, evidence).encode();
             ProvenLie read = ProvenLie.read(good, hasher);
             assertNotNull(read);
             assertNull(read.refusal(AUTHORITY.publicKey(), TestKey::isBy, hasher));
-            assertEquals(lie, read.evidence());
-            for (int change = 0; change < CHANGES / lies.size(); change++) {
+            assertEquals(evidence, read.evidence());
+            for (int change = 0; change < CHANGES / equivocations.size(); change++) {
                 Bytes bytes = Bytes.of(changed(good.toArray()));
                 ProvenLie bad = bytes.equals(good) ? null : ProvenLie.read(bytes, hasher);
                 assertTrue(bad == null || bad.refusal(AUTHORITY.publicKey(), TestKey::isBy, hasher) != null);
@@ -184,10 +184,10 @@ class ChangedBytesTest {
     }
 
     @Test
-    void nothingThatHonestVotersSayIsEvidence() {
-        List<Content> said = honest();
-        for (Content one : said) {
-            for (Content other : said) {
+    void honestMessagesNeverFormEvidence() {
+        List<Content> messages = honest();
+        for (Content one : messages) {
+            for (Content other : messages) {
                 Evidence evidence = Evidence.of(one, other);
                 assertTrue(
                         evidence == null || !evidence.proves(epoch, TestKey::isBy, hasher), () -> one + ", " + other);

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** When all clocks are set back, the entries of agents that are down leave the state. Decisions must not depend on them. */
+/** Setting all clocks back removes the entries of failed agents from the state. Voting must not depend on them. */
 class ClockRepairScenarioTest {
     private static final int ACCEPT = 1;
     private static final int OBSERVER = 4;

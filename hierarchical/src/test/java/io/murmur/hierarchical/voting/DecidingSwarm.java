@@ -57,7 +57,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Agents that decide, in virtual time. Their signatures are hashes: nobody forges them here unless a test means it. */
+/** A swarm of voting agents in virtual time. Signatures are hashes, which only a test forges. */
 final class DecidingSwarm {
     static final Bytes AUTHORITY = key(-1);
 
@@ -70,18 +70,18 @@ final class DecidingSwarm {
     private final DecisionSettings settings;
     private final Map<String, Entry> asked = new HashMap<>();
     private Bytes authority = AUTHORITY;
-    private int lives;
+    private int restarts;
     private @Nullable Epoch epoch;
 
-    /** Makes a flat swarm whose first agents vote. */
+    /** Creates a flat swarm whose first agents vote. */
     DecidingSwarm(int agents, int voters, long seed) {
         this(agents, voters, seed, 0);
     }
 
     /**
-     * Makes a swarm whose first agents vote.
+     * Creates a swarm whose first agents vote.
      *
-     * @param groupMax the most agents of a group; 0 for a flat swarm
+     * @param groupMax the maximum size of a group; 0 for a flat swarm
      */
     DecidingSwarm(int agents, int voters, long seed, int groupMax) {
         this(agents, voters, seed, groupMax, DecisionSettings.LOCAL);
@@ -100,22 +100,22 @@ final class DecidingSwarm {
         run(3);
     }
 
-    /** Has the authority name voters, the first ones or others in their place. */
+    /** Has the authority name the first or the next voters. */
     void found(IntStream voters) {
         foundAfter(epoch, voters);
     }
 
-    /** Has the authority name voters in the place of those that it named in an epoch. */
+    /** Has the authority name voters that replace those of the given epoch. */
     void foundAfter(@Nullable Epoch before, IntStream voters) {
         List<Nominee> nominees = voters.mapToObj(voter -> new Nominee(key(voter), 1, "principal " + voter))
                 .toList();
         Epoch next =
                 Epoch.named(before, swarm.nowNanos() / Swarm.MILLI, Hash.ZERO, WeightRule.BALANCED, nominees, hasher);
         epoch = next;
-        SignedEpoch founding = new SignedEpoch(next, sign(authority, SignedEpoch.subject(next, hasher)));
-        int teller =
+        SignedEpoch signedEpoch = new SignedEpoch(next, sign(authority, SignedEpoch.subject(next, hasher)));
+        int publisher =
                 IntStream.range(0, swarm.size()).filter(swarm::runs).findFirst().orElseThrow();
-        write(teller, DecisionNames.epoch(next), founding.encode());
+        write(publisher, DecisionNames.epoch(next), signedEpoch.encode());
     }
 
     /** Restarts all running agents with the key of an authority. */
@@ -124,16 +124,16 @@ final class DecidingSwarm {
         IntStream.range(0, swarm.size()).filter(swarm::runs).forEach(this::restart);
     }
 
-    /** Stops an agent unless it is down, and starts it with what its disk holds. */
+    /** Crashes an agent unless it is down, and restarts it from its disk. */
     void restart(int index) {
         swarm.crash(index);
         swarm.resume(
                 index,
-                ++lives,
+                ++restarts,
                 IntStream.range(0, swarm.size()).filter(swarm::runs).toArray());
     }
 
-    /** A copy of an agent's data folder. */
+    /** A copy of an agent's data directory. */
     record Backup(int index, State state, Map<String, Bytes> decisions) {}
 
     Backup backup(int index) {
@@ -143,17 +143,17 @@ final class DecidingSwarm {
     /** Restarts an agent from a backup. */
     void restore(Backup backup) {
         Objects.requireNonNull(contexts.get(id(backup.index()))).state(backup.state());
-        disk(backup.index()).kept.clear();
-        disk(backup.index()).kept.putAll(backup.decisions());
+        disk(backup.index()).records.clear();
+        disk(backup.index()).records.putAll(backup.decisions());
         restart(backup.index());
     }
 
-    /** Has an agent tell that the authority revokes the passport of another one. */
-    void revoke(int teller, int revoked) {
+    /** Has an agent publish the authority's revocation of another agent's passport. */
+    void revoke(int publisher, int revoked) {
         Revocation unsigned =
                 new Revocation(key(revoked), 1, swarm.nowNanos() / Swarm.MILLI, Long.MAX_VALUE, Bytes.NONE);
         Revocation signed = unsigned.signed(sign(authority, unsigned.subject(hasher)));
-        write(teller, DecisionNames.REVOCATION + revoked, signed.encode());
+        write(publisher, DecisionNames.REVOCATION + revoked, signed.encode());
     }
 
     /** Returns the epoch that the first agent is in. */
@@ -163,11 +163,11 @@ final class DecidingSwarm {
 
     /** Returns the number of the epoch that an agent is in, or -1. */
     int epoch(int index) {
-        SignedEpoch founding = decisions(index).view().founding();
-        return founding == null ? -1 : founding.epoch().number();
+        SignedEpoch signedEpoch = decisions(index).view().founding();
+        return signedEpoch == null ? -1 : signedEpoch.epoch().number();
     }
 
-    /** Returns how often the authority had named voters before those that an agent knows. */
+    /** Returns how many voter sets preceded an agent's current one. */
     int naming(int index) {
         return epoch(index) / Epoch.CHANGES_MAX;
     }
@@ -198,7 +198,7 @@ final class DecidingSwarm {
         return (by, subject, signature) -> sign(by, subject).equals(signature);
     }
 
-    /** Returns the signature of an agent, whatever it has signed before. */
+    /** Signs with an agent's key, regardless of what it has signed before. */
     Bytes signature(int index, Hash subject) {
         return sign(key(index), subject);
     }
@@ -245,44 +245,44 @@ final class DecidingSwarm {
                 usual.intervalNanos());
     }
 
-    /** How a disk answers. */
+    /** How a disk responds to writes. */
     enum Speed {
         FAST,
-        /** What an agent wants to keep is there when it asks for the very same again. */
+        /** A write fails at first, and succeeds when it is retried unchanged. */
         SLOW,
         FULL
     }
 
     /** What survives a crash of an agent. */
     static final class Disk implements DecisionStore {
-        private final Map<String, Bytes> kept = new HashMap<>();
+        private final Map<String, Bytes> records = new HashMap<>();
         private Map<String, Bytes> asked = Map.of();
         private int failures;
         Speed speed = Speed.FAST;
 
-        /** Returns how often this disk did not keep what the agent wanted. */
+        /** Returns the number of failed writes. */
         int failures() {
             return failures;
         }
 
         @Override
         public Map<String, Bytes> kept() {
-            return Map.copyOf(kept);
+            return Map.copyOf(records);
         }
 
         @Override
         public boolean keep(Map<String, Bytes> changes) {
-            boolean isKept = speed == Speed.FAST || (speed == Speed.SLOW && changes.equals(asked));
+            boolean isDurable = speed == Speed.FAST || (speed == Speed.SLOW && changes.equals(asked));
             asked = changes;
-            if (!isKept) {
+            if (!isDurable) {
                 failures++;
                 return false;
             }
             changes.forEach((name, bytes) -> {
                 if (bytes.length() == 0) {
-                    kept.remove(name);
+                    records.remove(name);
                 } else {
-                    kept.put(name, bytes);
+                    records.put(name, bytes);
                 }
             });
             return true;
@@ -301,7 +301,7 @@ final class DecidingSwarm {
         return Objects.requireNonNull(disks.get(id(index)));
     }
 
-    /** Returns whether any certificate is in the state of an agent, where the swarm learns it. */
+    /** Returns whether an agent's state contains a certificate entry. */
     boolean hasCertificate(int index) {
         List<Entry> found = new ArrayList<>();
         swarm.agent(index).state().forEach(Scope.SWARM, found::add);
@@ -310,17 +310,17 @@ final class DecidingSwarm {
                         && DecisionNames.of(entry).startsWith(DecisionNames.CERTIFICATE));
     }
 
-    /** Has an agent tell another one whatever a test wants. */
+    /** Sends an arbitrary message from one agent to another. */
     void tell(int from, int to, DecisionCodec.Content content) {
-        AgentContext liar = Objects.requireNonNull(contexts.get(id(from)));
+        AgentContext sender = Objects.requireNonNull(contexts.get(id(from)));
         swarm.act(from, _ -> {
-            DatagramWriter datagram = liar.open(Swarm.address(to), Scope.SWARM);
+            DatagramWriter datagram = sender.open(Swarm.address(to), Scope.SWARM);
             assertTrue(datagram.write(new Message.Extension(DecisionCodec.write(content))));
-            liar.send(Swarm.address(to), datagram);
+            sender.send(Swarm.address(to), datagram);
         });
     }
 
-    /** Returns a genuine ballot of an agent, whatever it has signed before. */
+    /** Returns a validly signed ballot, regardless of what the voter has signed before. */
     Ballot ballot(int voter, Hash question, int choice) {
         Epoch now = epoch();
         Bytes signature = sign(key(voter), Ballot.subject(now, question, choice, hasher));
@@ -348,7 +348,7 @@ final class DecidingSwarm {
         return decisions(swarm.agent(index));
     }
 
-    /** Has an agent write an entry of a name that the protocol knows, whatever its value. */
+    /** Has an agent write an arbitrary value under a protocol name. */
     Entry write(int index, String name, Bytes value) {
         return write(index, DecisionNames.key(VoterDirectory.identity(key(index), hasher), name), value);
     }
@@ -364,7 +364,7 @@ final class DecidingSwarm {
         return ask(index, decisions(index).questionKey(text), text, seconds);
     }
 
-    /** Has an agent ask as release a3b3cb8 does, under a key that says nothing of its origin. */
+    /** Has an agent ask as release 0.2 does, under a key without an origin. */
     Hash askWithoutOrigin(int index, String text, double seconds) {
         Hash identity = VoterDirectory.identity(key(index), hasher);
         return ask(index, DecisionNames.key(identity, DecisionNames.QUESTION + text), text, seconds);
@@ -377,20 +377,20 @@ final class DecidingSwarm {
         return Question.id(key, question, hasher);
     }
 
-    /** Has an agent write the entry of its question once more, unchanged. */
+    /** Has an agent rewrite the entry of its question, unchanged. */
     void askAgain(int index, String text) {
         Entry entry = Objects.requireNonNull(asked.get(text));
         write(index, entry.keyBytes(), Bytes.of(entry.value()));
     }
 
-    /** Has an agent take its question back. */
+    /** Has an agent cancel its question. */
     void cancel(int index, String text) {
         Entry entry = Objects.requireNonNull(asked.get(text));
         Hash id = Question.id(entry.keyBytes(), Bytes.of(entry.value()), hasher);
         write(index, entry.keyBytes(), Objects.requireNonNull(decisions(index).withdrawal(id)));
     }
 
-    /** Makes blocks, each with so many questions of an agent that end at once. */
+    /** Adds blocks, each with {@code each} questions that expire immediately. */
     void fill(int index, int blocks, int each) {
         for (int block = 0; block < blocks; block++) {
             List<Hash> fillers = IntStream.range(0, each)
@@ -425,7 +425,7 @@ final class DecidingSwarm {
                 .toList();
     }
 
-    /** Has an agent delete an entry of a name that the protocol knows. */
+    /** Has an agent delete its entry of a protocol name. */
     void delete(int index, String name) {
         byte[] key = DecisionNames.key(VoterDirectory.identity(key(index), hasher), name);
         swarm.act(index, agent -> agent.delete(swarm.nowNanos(), key, Scope.SWARM));
@@ -442,7 +442,7 @@ final class DecidingSwarm {
         swarm.join(member, member.address(), seed);
     }
 
-    /** Returns the number of an agent among the voters. */
+    /** Returns an agent's index in the voter set. */
     int voter(int index) {
         return epoch().voter(key(index));
     }
@@ -471,7 +471,7 @@ final class DecidingSwarm {
                 .orElse(null);
     }
 
-    /** Lets time pass until all running agents know the result of a question; returns whether they do. */
+    /** Runs until all running agents know a question's result. Returns false on timeout. */
     boolean decide(Hash question, double seconds) {
         return swarm.until(
                 () -> IntStream.range(0, swarm.size()).filter(swarm::runs).allMatch(index -> knows(index, question)),

@@ -21,7 +21,7 @@ class DecisionsScenarioTest {
     private static final int REJECT = 2;
 
     @Test
-    void aQuorumOfTheSameAnswerDecidesBeforeTheEnd() {
+    void aQuorumDecidesBeforeTheDeadline() {
         DecidingSwarm swarm = new DecidingSwarm(9, 7, 1);
         Hash question = swarm.ask(8, "roll out v2", 600);
         swarm.run(2);
@@ -35,7 +35,7 @@ class DecisionsScenarioTest {
     }
 
     @Test
-    void withoutAQuorumTheEndOfTheQuestionIsItsResult() {
+    void aQuestionWithoutAQuorumClosesAtItsDeadline() {
         DecidingSwarm swarm = new DecidingSwarm(7, 7, 2);
         Hash question = swarm.ask(0, "roll out v2", 10);
         swarm.run(2);
@@ -50,7 +50,7 @@ class DecisionsScenarioTest {
     }
 
     @Test
-    void theAuthorTakesAQuestionBack() {
+    void theAuthorCanCancelAQuestion() {
         DecidingSwarm swarm = new DecidingSwarm(4, 4, 3);
         Hash question = swarm.ask(0, "roll out v2", 600);
         swarm.run(2);
@@ -73,7 +73,7 @@ class DecisionsScenarioTest {
         assertEquals(VoteOutcome.NO_SUCH_QUESTION, swarm.vote(0, Hash.ZERO, ACCEPT));
     }
 
-    /** Two of seven may fail, also while the voters agree. */
+    /** The crashes happen during the agreement. */
     @ParameterizedTest
     @ValueSource(longs = {5, 6, 7, 8, 9, 10})
     void twoOfSevenMayCrashWhileTheOthersDecide(long seed) {
@@ -91,7 +91,7 @@ class DecisionsScenarioTest {
         assertTrue(swarm.decide(question, 30));
     }
 
-    /** Each of seven blocks has another voter propose first, so one of them waits for the voter that is gone. */
+    /** Over seven blocks the first proposer varies, so some round waits for the failed voter. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aRoundFailsOnlyWithoutItsProposer(boolean isOneGone) {
@@ -115,10 +115,10 @@ class DecisionsScenarioTest {
         assertTrue(failed.stream().allMatch(event -> event.round() == 0), failed::toString);
     }
 
-    /** Whatever was decided stays so, and each voter keeps to what it signed. */
+    /** Decisions are final, and no voter equivocates after a restart. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void allVotersMayCrashAtAnyMomentAndStartAgain(long seed) {
+    void allVotersMayCrashAndRestartAtAnyTime(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         DecidingSwarm swarm = new DecidingSwarm(7, 7, seed);
         Hash question = swarm.ask(0, "roll out v2", 600);
@@ -149,7 +149,7 @@ class DecisionsScenarioTest {
     }
 
     @Test
-    void aSideWithoutAQuorumWaits() {
+    void aPartitionWithoutAQuorumDecidesNothingUntilItHeals() {
         DecidingSwarm swarm = new DecidingSwarm(7, 7, 11);
         Hash question = swarm.ask(0, "roll out v2", 600);
         swarm.run(2);
@@ -184,7 +184,7 @@ class DecisionsScenarioTest {
         }
     }
 
-    /** Three voters are replaced while one of them is down and a question waits. Answers stay, and so do all results. */
+    /** Three voters are replaced while one of them is down and a question is open. Answers and results survive. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void theAuthorityReplacesVoters(long seed) {
@@ -230,9 +230,9 @@ class DecisionsScenarioTest {
         assertTrue(swarm.decide(question, 10));
     }
 
-    /** An agent whose swarm has voters, but no question, sends as many datagrams as one of a swarm without. */
+    /** A swarm with voters but no questions has no voting work pending. */
     @Test
-    void aSwarmThatDecidesNothingIsQuiet() {
+    void votersWithoutQuestionsAreIdle() {
         DecidingSwarm swarm = new DecidingSwarm(7, 7, 13);
         swarm.run(30);
         for (int agent = 0; agent < 7; agent++) {

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** One set of voters follows another, whoever fails or lies at that moment. All agents learn of it, also much later. */
+/** Epochs change despite crashed and Byzantine voters, and all agents learn of the change, however late they join. */
 class EpochTroublesTest {
     private static final int ACCEPT = 1;
     private static final int REJECT = 2;
@@ -42,21 +42,21 @@ class EpochTroublesTest {
                 "not all agents know the voters");
     }
 
-    /** Has a voter sign two answers, and the others find it out. */
-    private static void bar(DecidingSwarm swarm, int liar, int voters) {
-        Hash question = swarm.ask(0, "bar " + liar, 600);
+    /** Has a voter equivocate, and waits until it is barred. */
+    private static void bar(DecidingSwarm swarm, int byzantine, int voters) {
+        Hash question = swarm.ask(0, "bar " + byzantine, 600);
         swarm.run(1);
-        swarm.tell(liar, 0, new Content.OfBallot(swarm.ballot(liar, question, ACCEPT)));
-        swarm.tell(liar, 0, new Content.OfBallot(swarm.ballot(liar, question, REJECT)));
+        swarm.tell(byzantine, 0, new Content.OfBallot(swarm.ballot(byzantine, question, ACCEPT)));
+        swarm.tell(byzantine, 0, new Content.OfBallot(swarm.ballot(byzantine, question, REJECT)));
         swarm.run(5);
-        IntStream.range(0, voters).filter(voter -> voter != liar).forEach(voter -> swarm.vote(voter, question, ACCEPT));
+        IntStream.range(0, voters).filter(voter -> voter != byzantine).forEach(voter -> swarm.vote(voter, question, ACCEPT));
         assertTrue(swarm.decide(question, 20));
-        assertEquals(0, swarm.epoch().voters().get(swarm.voter(liar)).weight());
+        assertEquals(0, swarm.epoch().voters().get(swarm.voter(byzantine)).weight());
     }
 
-    /** The certificates of hundreds of blocks are gone by then, but for those that begin an epoch. */
+    /** By then the old certificates are deleted, except those that start an epoch. */
     @Test
-    void agentsThatComeLateGoThroughAllEpochs() {
+    void lateAgentsCatchUpThroughAllEpochs() {
         DecidingSwarm swarm = new DecidingSwarm(4, 4, 1);
         bar(swarm, 3, 4);
         swarm.swarm().crash(3);
@@ -79,7 +79,7 @@ class EpochTroublesTest {
         assertTrue(swarm.decide(last, 20));
     }
 
-    /** One of the old voters tells the new ones that their time has come, although none of them votes any more. */
+    /** An old voter must publish the certificate that starts the new epoch, although it has no vote in it. */
     @Test
     void allVotersAreReplacedWhileTheProposerFails() {
         for (int proposer = 0; proposer < 4; proposer++) {
@@ -93,7 +93,7 @@ class EpochTroublesTest {
     }
 
     @Test
-    void aCertificateWithForgedSignaturesTakesNothingFromTheTrueOne() {
+    void aForgedCertificateDoesNotSuppressTheValidOne() {
         DecidingSwarm swarm = new DecidingSwarm(5, 4, 3);
         Hash question = swarm.ask(0, "roll out v2", 600);
         swarm.run(2);
@@ -107,20 +107,20 @@ class EpochTroublesTest {
                 .map(vote -> vote.signed(Bytes.of(new byte[64])))
                 .toList();
         Bytes junk = new Certificate(good.block(), good.round(), forged).encode();
-        int teller =
+        int publisher =
                 IntStream.range(0, 4).filter(swarm::hasCertificate).findFirst().orElseThrow();
-        swarm.write(teller, DecisionNames.CERTIFICATE + 0, junk);
+        swarm.write(publisher, DecisionNames.CERTIFICATE + 0, junk);
         swarm.swarm().network().whole();
         assertTrue(swarm.decide(question, 60));
     }
 
     @Test
-    void whatNewcomersNeedIsToldAgainWhenItsTellerDeletesIt() {
+    void deletedEpochsAndTheirCertificatesAreRepublished() {
         DecidingSwarm swarm = new DecidingSwarm(7, 7, 4);
         bar(swarm, 6, 7);
         for (int agent = 0; agent < 7; agent++) {
-            for (BegunEpoch begun : swarm.decisions(0).view().epochs().values()) {
-                swarm.delete(agent, DecisionNames.epoch(begun.founding().epoch()));
+            for (BegunEpoch started : swarm.decisions(0).view().epochs().values()) {
+                swarm.delete(agent, DecisionNames.epoch(started.founding().epoch()));
             }
             for (long height = 0; height < 3; height++) {
                 swarm.delete(agent, DecisionNames.CERTIFICATE + height);
@@ -156,9 +156,9 @@ class EpochTroublesTest {
         assertTrue(swarm.epoch().voters().get(swarm.voter(3)).weight() > 0);
     }
 
-    /** Two agents are down when the authority names voters, and names others before the first ones begin. */
+    /** Two voters are down when the authority names a voter set, and it names another before the first one starts. */
     @Test
-    void theAuthorityMayCorrectItself() {
+    void theAuthorityMayReplaceAVoterSetThatHasNotStarted() {
         for (long seed = 1; seed <= 4; seed++) {
             DecidingSwarm swarm = new DecidingSwarm(6, 4, seed);
             IntStream.range(2, 4).forEach(swarm.swarm()::crash);
@@ -172,9 +172,9 @@ class EpochTroublesTest {
         }
     }
 
-    /** A voter may sign a vote at any time, and others answer it. Without anything to decide they are quiet again. */
+    /** Any voter can start an agreement by signing a vote. With nothing to decide, the others become idle again. */
     @Test
-    void aVoteForNothingKeepsNobodyBusy() {
+    void votersBecomeIdleAfterAStrayNilVote() {
         DecidingSwarm swarm = new DecidingSwarm(4, 4, 7);
         Vote vote = new Vote(0, 0, swarm.voter(3), Phase.PREVOTE, BlockChoice.NIL, Bytes.NONE);
         Vote signed = vote.signed(swarm.signature(3, vote.subject(swarm.epoch().hash(), new Hasher())));
@@ -189,7 +189,7 @@ class EpochTroublesTest {
         assertTrue(swarm.decide(question, 10));
     }
 
-    /** Answers count in one epoch only, so voters give them again. Meanwhile a disk is slow, and an agent starts again. */
+    /** Ballots are valid for one epoch, so voters cast them again, here despite a slow disk and a restart. */
     @Test
     void answersOutliveAnEpoch() {
         DecidingSwarm swarm = new DecidingSwarm(7, 7, 5);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A question has one result, whatever agents forget and whichever former voters come back. */
+/** A question has one result, even if agents prune it or former voters return. */
 class OneResultScenarioTest {
 
     private static final int ACCEPT = 1;
@@ -102,7 +102,9 @@ class OneResultScenarioTest {
         assertTrue(swarm.disk(0).kept().size() <= 2 * 70 + 20, "the disk is bounded");
     }
 
-    /** Voters 0 to 3 are replaced by 4 to 7. Backups of three of them run apart, decide otherwise, and are connected again. */
+    /**
+     * Voters 4 to 7 replace 0 to 3. Backups of the former voters decide differently in a partition, which then heals.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void restoredFormerVotersDecideNothing(long seed) {
@@ -131,7 +133,7 @@ class OneResultScenarioTest {
         swarm.join();
         swarm.run(20);
 
-        for (int agent = 0; agent < 9; agent++) { // the former voters and a newcomer, too
+        for (int agent = 0; agent < 9; agent++) { // including the former voters and a new agent
             assertEquals(1, swarm.naming(agent), "agent " + agent);
             assertEquals(ACCEPT, swarm.result(agent, question).choice(), "agent " + agent);
             assertFalse(swarm.knows(agent, other), "agent " + agent);
@@ -161,7 +163,7 @@ class OneResultScenarioTest {
         assertTrue(swarm.decide(question, 5));
     }
 
-    /** Two of four voters are gone for good, so the present voters can name no others. */
+    /** Two of four voters are permanently lost, so the current voters cannot commit a new voter set. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aNewAuthorityStartsOverAndReopensNothing(boolean hasOrigin) {
@@ -185,7 +187,7 @@ class OneResultScenarioTest {
         assertFalse(swarm.knows(0, fresh));
     }
 
-    /** That release stores one byte for a closed question, and forgets them in any order. */
+    /** Release 0.2 stores one byte for a closed question, and evicts them in any order. */
     @Test
     void aFullStoreOfAnEarlierReleaseReopensNothing() {
         DecidingSwarm swarm = new DecidingSwarm(2, 1, 7, 0, SHORT_MEMORY);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No question stays open for ever, and agents without a vote displace nothing. */
+/** No question stays open for ever, and agents without a vote cannot crowd out others. */
 class OpenQuestionsScenarioTest {
 
     private static final int ACCEPT = 1;
@@ -32,7 +32,7 @@ class OpenQuestionsScenarioTest {
         assertEquals(QuestionOutcome.DECIDED, swarm.result(voters[0], question).outcome());
     }
 
-    private static void assertQuiet(DecidingSwarm swarm) {
+    private static void assertIdle(DecidingSwarm swarm) {
         for (int agent = 0; agent < swarm.swarm().size(); agent++) {
             assertEquals(List.of(), swarm.decisions(agent).view().open(), "agent " + agent);
             assertFalse(swarm.decisions(agent).isBusy(), "agent " + agent);
@@ -84,7 +84,7 @@ class OpenQuestionsScenarioTest {
         assertAccepted(swarm, question, 0, 1, 2);
     }
 
-    /** The list would give a decided question a second result at voters that joined later. */
+    /** A false list would give a closed question a second result at voters that joined later. */
     @Test
     void oneVoterAloneCannotListAQuestionAsOpen() {
         DecidingSwarm swarm = new DecidingSwarm(5, 4, 4, 0, SHORT_MEMORY);
@@ -99,11 +99,11 @@ class OpenQuestionsScenarioTest {
                 .getValue()
                 .block();
 
-        for (int liar = 2; liar < 4; liar++) {
-            OpenList list = new OpenList(0, swarm.voter(liar), last.height(), last.hash(), List.of(question));
-            swarm.write(liar, DecisionNames.OPEN + 0, list.encode());
+        for (int byzantine = 2; byzantine < 4; byzantine++) {
+            OpenList list = new OpenList(0, swarm.voter(byzantine), last.height(), last.hash(), List.of(question));
+            swarm.write(byzantine, DecisionNames.OPEN + 0, list.encode());
             swarm.run(10);
-            assertEquals(liar == 3, swarm.isOpen(5, question), "two of four are believed");
+            assertEquals(byzantine == 3, swarm.isOpen(5, question), "two of four voters are trusted");
         }
     }
 
@@ -121,10 +121,10 @@ class OpenQuestionsScenarioTest {
         assertTrue(swarm.decide(question, 60));
         assertEquals(QuestionOutcome.CANCELLED, swarm.result(3, question).outcome());
         swarm.run(10);
-        assertQuiet(swarm);
+        assertIdle(swarm);
     }
 
-    /** Release a3b3cb8 cancels by deleting the entry. */
+    /** Release 0.2 cancels by deleting the entry. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aDeletedQuestionIsCancelledIfAQuorumSawItAndElseDropped(boolean isSeen) {
@@ -139,7 +139,7 @@ class OpenQuestionsScenarioTest {
         swarm.run(60);
 
         assertEquals(isSeen, swarm.knows(3, question));
-        assertQuiet(swarm);
+        assertIdle(swarm);
     }
 
     @Test
@@ -163,7 +163,7 @@ class OpenQuestionsScenarioTest {
     }
 
     @Test
-    void aQuestionEndsAfterAYearWhateverItSays() {
+    void aQuestionClosesAfterAYearRegardlessOfItsDeadline() {
         DecidingSwarm swarm = new DecidingSwarm(1, 1, 8);
         Hash question = swarm.ask(0, "for thirty years", 1e9);
 
@@ -174,7 +174,7 @@ class OpenQuestionsScenarioTest {
     }
 
     @Test
-    void agentsWithoutAVoteCannotUseUpTheRoomOfOthers() {
+    void agentsWithoutAVoteCannotExhaustTheQuotaOfOthers() {
         DecidingSwarm swarm = new DecidingSwarm(7, 1, 9);
         for (int agent = 1; agent < 5; agent++) {
             for (int i = 0; i < 250; i++) {

@@ -5,7 +5,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** A key pair that is made from a number, with real signatures. */
+/** An Ed25519 key pair derived from a number. */
 public final class TestKey implements OwnSignature {
     private final byte[] secret = new byte[Ed25519.SECRET_KEY_SIZE];
     private final byte[] open = new byte[Ed25519.PUBLIC_KEY_SIZE];

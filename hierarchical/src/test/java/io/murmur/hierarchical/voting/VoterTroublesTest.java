@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** One voter lies, or has a bad disk, or forgets. The others decide all the same. */
+/** The voters decide although one of them is Byzantine, has a failing disk, or crashes. */
 class VoterTroublesTest {
     private static final int ACCEPT = 1;
 
-    /** Each of the others counts another answer of the liar, so each refuses what the others propose. */
+    /** Each honest voter counts a different ballot of the Byzantine one, so each rejects the others' proposals. */
     @Test
-    void aVoterThatAnswersEachOtherOneDifferentlyStopsNobody() {
+    void aVoterThatSendsEachPeerADifferentBallotCannotBlockADecision() {
         DecidingSwarm swarm = new DecidingSwarm(4, 4, 1);
         Hash question = swarm.ask(0, "roll out v2", 600);
         swarm.run(2);
@@ -40,9 +40,9 @@ class VoterTroublesTest {
         assertEquals(0, swarm.result(0, question).answer(swarm.voter(3)));
     }
 
-    /** The voter tries again at a steady pace, and others decide once it can save its vote. */
+    /** The voter retries at a fixed interval, and the others decide once its write succeeds. */
     @Test
-    void aVoterWithAFullDiskVotesWhenThereIsRoom() {
+    void aVoterWithAFullDiskVotesOnceItHasSpace() {
         DecidingSwarm swarm = new DecidingSwarm(3, 3, 2);
         Hash question = swarm.ask(0, "roll out v2", 600);
         swarm.run(2);
@@ -68,7 +68,7 @@ class VoterTroublesTest {
     }
 
     @Test
-    void aForgedVoteWakesNobody() {
+    void aForgedVoteStartsNoAgreement() {
         DecidingSwarm swarm = new DecidingSwarm(5, 4, 4);
         Vote forged = new Vote(0, 0, 1, Phase.PREVOTE, BlockChoice.NIL, Bytes.of(new byte[64]));
         swarm.tell(4, 0, new Content.OfAgreement(0, forged));
@@ -77,11 +77,11 @@ class VoterTroublesTest {
     }
 
     /**
-     * Three voters decide while the fourth is cut off. The proposer tells the result, but nobody hears that before it is gone for
-     * good. The two others restart at that moment.
+     * Three voters decide while the fourth is partitioned. The proposer publishes the certificate, but fails
+     * permanently before the entry spreads. The other two restart at the same time.
      */
     @Test
-    void aResultThatNobodyHeardBeforeACrashIsToldAfterwards() {
+    void restartedVotersRepublishALostCertificate() {
         DecidingSwarm swarm = new DecidingSwarm(4, 4, 5);
         Hash question = swarm.ask(0, "roll out v2", 600);
         swarm.run(2);
@@ -89,19 +89,19 @@ class VoterTroublesTest {
         IntStream.range(0, 3).forEach(voter -> swarm.vote(voter, question, ACCEPT));
         assertTrue(swarm.swarm()
                 .until(() -> IntStream.range(0, 3).allMatch(voter -> swarm.knows(voter, question)), 5 * Swarm.SECOND));
-        List<Integer> told =
+        List<Integer> publishers =
                 IntStream.range(0, 3).filter(swarm::hasCertificate).boxed().toList();
-        assertEquals(1, told.size());
+        assertEquals(1, publishers.size());
         IntStream.range(0, 3).forEach(swarm.swarm()::crash);
         IntStream.range(0, 3)
-                .filter(voter -> !told.contains(voter))
+                .filter(voter -> !publishers.contains(voter))
                 .forEach(voter -> swarm.swarm().resume(voter, 1, 3));
         swarm.swarm().network().whole();
         assertTrue(swarm.decide(question, 60));
     }
 
     @Test
-    void anAgentThatNoLongerVotesGoesOn() {
+    void aFormerVoterKeepsFollowingEpochsAndQuestions() {
         DecidingSwarm swarm = new DecidingSwarm(7, 7, 5);
         Hash question = swarm.ask(0, "roll out v2", 600);
         swarm.run(2);
@@ -116,7 +116,7 @@ class VoterTroublesTest {
         }
     }
 
-    /** The state holds no more than what belongs to the last blocks, so a newcomer takes no old question for an open one. */
+    /** The state contains only the entries of recent blocks, so a new agent reopens no old question. */
     @Test
     void hundredsOfDecisionsLeaveABoundedState() {
         DecidingSwarm swarm = new DecidingSwarm(2, 1, 6);

@@ -35,28 +35,28 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Simulates voters that decide: whole agents under faults, or only their agreement if some of them lie. */
+/** Simulates voting: whole agents under faults, or only the agreement if some voters are Byzantine. */
 @Command(
         name = "decide",
         mixinStandardHelpOptions = true,
         versionProvider = BuildVersion.class,
         sortOptions = false,
         description = {
-            "Simulates voters that decide. Without liars it runs whole agents, with many questions under restarts, restores,"
-                    + " partitions and changes of voters. It checks that each question gets exactly one result.",
-            "With liars, or with more than " + Epoch.VOTERS_MAX + " voters, it runs only their agreement on one block."
+            "Simulates voting. Without Byzantine voters it runs whole agents through restarts, restores, partitions"
+                    + " and changes of voters, and checks that each question gets exactly one result.",
+            "With Byzantine voters, or more than " + Epoch.VOTERS_MAX + " voters, it runs only the agreement on one block."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:every invariant held, and the voters decided if less than a third of them lie",
-            "1:an invariant did not hold, or there was no decision although one was promised",
-            "2:the command is wrong",
+            "0:every invariant held, and the voters decided if fewer than a third are Byzantine",
+            "1:an invariant was violated, or a guaranteed decision was not reached",
+            "2:invalid usage",
             "4:standard output cannot be written"
         })
 final class DecideCommand implements Callable<Integer> {
     private static final int SEEDS_MAX = 1_000_000;
 
-    /** From so many voters on, one run takes long enough to say so. */
+    /** From this many voters on, a run is slow enough to warrant a warning. */
     private static final int MANY = 300;
 
     @Spec
@@ -66,16 +66,16 @@ final class DecideCommand implements Callable<Integer> {
     @Option(
             names = "--agents",
             paramLabel = "N",
-            description = "Agents that vote, 1 to " + VoterSet.MAX
-                    + ", liars among them. Default: the scenario's; else " + DecisionsPlan.VOTERS_DEFAULT
-                    + ". Given alone, they decide one question over a network that loses, delays and cuts for 10 s.")
+            description = "Number of voters, 1 to " + VoterSet.MAX
+                    + ", including Byzantine ones. Default: the scenario's, or " + DecisionsPlan.VOTERS_DEFAULT
+                    + ". Given alone, they decide one question under 10 s of loss, delay and partition.")
     @Nullable
     Integer agents;
 
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
-            description = "A file, or the name of a ready scenario: questions and faults, or liars and broken rules.")
+            description = "A file or a built-in scenario: questions and faults, or Byzantine voters and broken rules.")
     @Nullable
     String scenario;
 
@@ -85,13 +85,13 @@ final class DecideCommand implements Callable<Integer> {
             split = ",",
             description =
                     "Each seed draws a mix of these: restart, restore, absence, partition, loss, cancel, replace, fork,"
-                            + " clock, flood, forget, or all. Default: all, if no other option says what happens.")
+                            + " clock, flood, forget, or all. Default: all, unless another option defines the run.")
     List<String> troubles = new ArrayList<>();
 
     @Option(
             names = "--byzantine",
             paramLabel = "F",
-            description = "Agents that lie: a number, or a share such as 0.3, rounded down. Default 0.")
+            description = "Byzantine voters: a number, or a share such as 0.3, rounded down. Default 0.")
     @Nullable
     BigDecimal byzantine;
 
@@ -99,13 +99,13 @@ final class DecideCommand implements Callable<Integer> {
             names = "--lies",
             paramLabel = "HOW",
             description =
-                    "equivocate: liars tell different things to different agents; silent: they say nothing; hide: only"
-                            + " some agents hear them; forge: they sign in the names of others; replay: they repeat old messages."
-                            + " Default: what harms most, which is silence from a third of the agents on.")
+                    "What Byzantine voters do. equivocate: send conflicting messages; silent: send nothing; hide: send to"
+ + " some voters only; forge: vote in the names of others; replay: resend old messages."
+ + " Default: equivocate, or silent if they are a third of the voters or more.")
     @Nullable
     Lies lies;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Seed of all luck. Default 1, or the scenario's.")
+    @Option(names = "--seed", paramLabel = "S", description = "Random seed. Default 1, or the scenario's.")
     @Nullable
     Long seed;
 
@@ -113,10 +113,10 @@ final class DecideCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "K",
             defaultValue = "1",
-            description = "Runs, with seeds from S on. Default 1.")
+            description = "Number of runs, with consecutive seeds from S. Default 1.")
     int seeds;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Writes the result as JSON, too.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also writes the result as JSON.")
     @Nullable
     Path json;
 
@@ -127,7 +127,7 @@ final class DecideCommand implements Callable<Integer> {
         if (decisions != null) {
             return runAgents(decisions.voters(), decisions.seed(), decisions::withSeed);
         }
-        VotingPlan voting = scenario == null ? described() : read(scenario);
+        VotingPlan voting = scenario == null ? planFromOptions() : read(scenario);
         return voting.suitsWholeAgents()
                 ? runAgents(
                         voting.voters(),
@@ -159,7 +159,7 @@ final class DecideCommand implements Callable<Integer> {
             spec().commandLine()
                     .getErr()
                     .printf(
-                            "murmur sim: everybody tells everybody each vote, %,d messages a round: this may take minutes%n",
+                            "murmur sim: every vote goes to every voter, %,d messages per round: this may take minutes%n",
                             2L * voters * (voters - 1));
         }
         List<VotingResult> results = new ArrayList<>();
@@ -180,32 +180,32 @@ final class DecideCommand implements Callable<Integer> {
     private void check() {
         CommandSpec run = spec().parent();
         if (run != null && !run.commandLine().getParseResult().matchedOptions().isEmpty()) {
-            throw wrong("all options go behind the word decide");
+            throw usageError("all options must follow the word decide");
         }
         if (seeds < 1 || seeds > SEEDS_MAX) {
-            throw wrong("--seeds " + seeds + " is not within 1 to " + SEEDS_MAX);
+            throw usageError("--seeds " + seeds + " is not within 1 to " + SEEDS_MAX);
         }
         String obstacle = json == null ? null : ResultPrinter.obstacle(json);
         if (obstacle != null) {
-            throw wrong("--json " + json + " " + obstacle);
+            throw usageError("--json " + json + " " + obstacle);
         }
         boolean hasLiars = byzantine != null || lies != null;
         if (scenario != null && hasLiars) {
-            throw wrong("--byzantine and --lies do not go with --scenario, which says what liars do");
+            throw usageError("--byzantine and --lies cannot be combined with --scenario, which defines the Byzantine voters");
         }
         if (!troubles.isEmpty() && (scenario != null || hasLiars)) {
-            throw wrong("--troubles does not go with --scenario, --byzantine or --lies");
+            throw usageError("--troubles cannot be combined with --scenario, --byzantine or --lies");
         }
         List<String> known = DecisionsScenarioReader.troubleWords();
         if (!known.containsAll(troubles)) {
-            throw wrong("--troubles " + String.join(",", troubles) + ": expected some of " + String.join(", ", known));
+            throw usageError("--troubles " + String.join(",", troubles) + ": expected some of " + String.join(", ", known));
         }
         if (scenario == null && agents == null && !hasLiars && troubles.isEmpty()) {
             troubles = List.of("all");
         }
     }
 
-    /** Returns the plan of the troubles, or of a scenario with questions or faults; else null. */
+    /** Returns the plan for {@code --troubles}, or for a scenario with questions or faults; otherwise null. */
     private @Nullable DecisionsPlan decisionsPlan() {
         try {
             if (scenario != null) {
@@ -213,23 +213,23 @@ final class DecideCommand implements Callable<Integer> {
             }
             int voters = agents == null ? DecisionsPlan.VOTERS_DEFAULT : agents;
             return troubles.isEmpty() ? null : DecisionsPlan.of(voters, DecisionsScenarioReader.troubles(troubles));
-        } catch (ScenarioException | IllegalArgumentException mistake) {
-            throw wrong(mistake.getMessage());
+        } catch (ScenarioException | IllegalArgumentException invalid) {
+            throw usageError(invalid.getMessage());
         }
     }
 
     private VotingPlan read(String nameOrFile) {
         try {
             return VotingScenarioReader.read(nameOrFile, agents);
-        } catch (ScenarioException mistake) {
-            throw wrong(mistake.getMessage());
+        } catch (ScenarioException invalid) {
+            throw usageError(invalid.getMessage());
         }
     }
 
     /** Returns the plan that the options describe. */
-    private VotingPlan described() {
+    private VotingPlan planFromOptions() {
         if (agents == null) {
-            throw wrong("--agents N is missing, or --scenario FILE");
+            throw usageError("either --agents N or --scenario FILE is required");
         }
         BigDecimal liars = byzantine == null ? BigDecimal.ZERO : byzantine;
         try {
@@ -238,13 +238,13 @@ final class DecideCommand implements Callable<Integer> {
             }
             int count = count(liars, agents);
             return VotingPlan.of(agents, count, lies == null ? VotingPlan.worst(agents, count) : lies, 1);
-        } catch (IllegalArgumentException | ArithmeticException impossible) {
-            throw wrong(
-                    "--agents " + agents + " --byzantine " + liars.toPlainString() + ": " + impossible.getMessage());
+        } catch (IllegalArgumentException | ArithmeticException invalid) {
+            throw usageError(
+                    "--agents " + agents + " --byzantine " + liars.toPlainString() + ": " + invalid.getMessage());
         }
     }
 
-    /** Returns the number of liars. A number with a decimal point is a share. */
+    /** Returns the number of Byzantine voters. A number with a decimal point is a share. */
     private static int count(BigDecimal liars, int voters) {
         return liars.scale() > 0
                 ? liars.multiply(BigDecimal.valueOf(voters))
@@ -260,7 +260,7 @@ final class DecideCommand implements Callable<Integer> {
         return spec;
     }
 
-    private ParameterException wrong(@Nullable String why) {
+    private ParameterException usageError(@Nullable String why) {
         return new ParameterException(spec().commandLine(), why);
     }
 }

@@ -4,47 +4,47 @@ import io.murmur.hierarchical.voting.agreement.Step;
 import io.murmur.hierarchical.voting.agreement.VoterState;
 import io.murmur.protocol.merkle.Hash;
 
-/** A rule that the honest voters of a run break. The checks must find what comes of it. */
+/** A protocol rule that the honest voters of a run break, to show that the checker detects the consequences. */
 public enum BrokenRule {
-    /** After a crash a voter does not know on which block it is locked. */
+    /** A voter loses its lock in a crash. */
     FORGETS_LOCK {
         @Override
-        VoterState remembered(VoterState kept) {
+        VoterState afterCrash(VoterState state) {
             return new VoterState(
-                    kept.height(),
-                    kept.round(),
-                    kept.step(),
+                    state.height(),
+                    state.round(),
+                    state.step(),
                     -1,
                     Hash.ZERO,
                     null,
-                    kept.proposal(),
-                    kept.prevote(),
-                    kept.precommit());
+                    state.proposal(),
+                    state.prevote(),
+                    state.precommit());
         }
     },
-    /** After a crash a voter does not know what it has signed, and begins its round again. */
+    /** A voter loses its signed messages in a crash, and restarts its round. */
     FORGETS_VOTES {
         @Override
-        VoterState remembered(VoterState kept) {
+        VoterState afterCrash(VoterState state) {
             return new VoterState(
-                    kept.height(),
-                    kept.round(),
+                    state.height(),
+                    state.round(),
                     Step.PROPOSE,
-                    kept.lockedRound(),
-                    kept.locked(),
-                    kept.valid(),
+                    state.lockedRound(),
+                    state.locked(),
+                    state.valid(),
                     null,
                     null,
                     null);
         }
     },
-    /** A third of the voters is enough to decide. */
+    /** A third of the voters counts as a quorum. */
     LOW_QUORUM,
-    /** Voters believe every name below a message. */
+    /** Voters do not verify signatures. */
     SKIPS_SIGNATURES;
 
-    /** Returns what a voter finds on its disk after a crash. */
-    VoterState remembered(VoterState kept) {
-        return kept;
+    /** Returns the state that a voter reads from disk after a crash. */
+    VoterState afterCrash(VoterState state) {
+        return state;
     }
 }

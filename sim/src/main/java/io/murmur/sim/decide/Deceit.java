@@ -1,18 +1,86 @@
 package io.murmur.sim.decide;
 
 import io.murmur.hierarchical.voting.agreement.Signed;
+import io.murmur.hierarchical.voting.agreement.Vote;
+import io.murmur.protocol.random.SplitMix64;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 
-/** What a liar makes of the messages that it owes another voter by the rules. */
+/** How a Byzantine voter alters the messages that the protocol would have it send. */
 interface Deceit {
-    /** The most messages that a lie adds: about as many as fit a datagram. */
+    /** The maximum number of added messages: about as many as fit a datagram. */
     int MORE_MAX = 9;
 
-    /** Returns what the liar sends in place of some messages. Nothing is sent if that is empty. */
-    List<Signed> told(int other, List<Signed> truth);
+    /** Returns the messages to send to another voter instead; empty to send nothing. */
+    List<Signed> told(int other, List<Signed> messages);
 
-    /** Takes what the liar hears from another voter. */
+    /** Observes a received message. */
     default void overhear(Signed message) {
-        // most lies need nothing of it
+        // only replay needs it
+    }
+
+    /** Sends a Byzantine voter's own messages to a random half of the voters, drawn again for each round. */
+    record Hiding(int voter, long seed) implements Deceit {
+        @Override
+        public List<Signed> told(int other, List<Signed> messages) {
+            return messages.stream()
+                    .filter(message -> message.voter() != voter || SplitMix64.mix(seed, message.round(), other) < 0)
+                    .toList();
+        }
+    }
+
+    /** Adds copies of a Byzantine voter's votes in the names of other voters, signed with its own key. */
+    record Forging(int voter, Surroundings context, SplittableRandom random) implements Deceit {
+        @Override
+        public List<Signed> told(int other, List<Signed> messages) {
+            List<Signed> outgoing = new ArrayList<>(messages);
+            for (Signed message : messages) {
+                if (message instanceof Vote vote && vote.voter() == voter) {
+                    int voters = context.plan().voters();
+                    int first = random.nextInt(voters);
+                    for (int i = 0; i < Math.min(MORE_MAX, voters); i++) {
+                        outgoing.add(forged(vote, (first + i) % voters));
+                    }
+                }
+            }
+            return outgoing;
+        }
+
+        private Vote forged(Vote own, int name) {
+            Vote vote = new Vote(own.height(), own.round(), name, own.phase(), own.choice(), own.signature());
+            return vote.signed(context.signatures().sign(vote, context.question().epoch(), voter));
+        }
+    }
+
+    /**
+     * Adds old messages of other voters to a Byzantine voter's output.
+     *
+     * @param old a sample of the messages that it has received
+     */
+    record Replaying(SplittableRandom random, List<Signed> old) implements Deceit {
+        private static final int KEPT_MAX = 1_000;
+
+        Replaying(SplittableRandom random) {
+            this(random, new ArrayList<>());
+        }
+
+        @Override
+        public void overhear(Signed message) {
+            if (old.size() < KEPT_MAX) {
+                old.add(message);
+            } else {
+                old.set(random.nextInt(KEPT_MAX), message);
+            }
+        }
+
+        @Override
+        public List<Signed> told(int other, List<Signed> messages) {
+            List<Signed> outgoing = new ArrayList<>(messages);
+            for (int i = 0; i < MORE_MAX && !old.isEmpty(); i++) {
+                outgoing.add(old.get(random.nextInt(old.size())));
+            }
+            return outgoing;
+        }
     }
 }

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A machine of a {@link DecisionsSwarm}: it hosts one agent, and keeps its disk and wall clock across restarts. */
+/** A machine in a {@link DecisionsSwarm}. It hosts one agent, and its disk and wall clock survive restarts. */
 final class DecidingAgent implements Host {
     private static final int DATAGRAM_BYTES_MAX = 1_200;
 
@@ -52,17 +52,17 @@ final class DecidingAgent implements Host {
         return starts;
     }
 
-    /** Returns whether it is a former voter on a chain of its own. Nothing is promised about what it believes. */
+    /** Returns whether it is a former voter on a forked chain. No guarantee applies to it. */
     boolean isForked() {
         return isForked;
     }
 
-    /** Returns whether it has a vote in the epoch that it is in. */
+    /** Returns whether it has a vote in its current epoch. */
     boolean isVoter() {
         return isVoter;
     }
 
-    /** Returns the length of the chain, up to the last result that it knows. */
+    /** Returns the length of the chain up to its last known result. */
     long knownBlocks() {
         return disk.knownBlocks();
     }
@@ -124,7 +124,10 @@ final class DecidingAgent implements Host {
         return (swarm.nowNanos() + aheadNanos) / Timeline.MILLI;
     }
 
-    /** Gives the agent an input, unless it is down. Its results are reported afterwards, since observers must not call it. */
+    /**
+     * Delivers an input unless the agent is down. Results are reported afterwards, since observers must not re-enter
+     * it.
+     */
     void input(Consumer<Agent> input) {
         if (agent != null) {
             input.accept(agent);

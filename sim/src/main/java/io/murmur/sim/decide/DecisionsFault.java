@@ -2,21 +2,21 @@ package io.murmur.sim.decide;
 
 import java.util.List;
 
-/** Something that goes wrong while agents decide. Agents are named by their indexes. */
+/** A fault injected into a {@link DecisionsRun}. Agents are identified by index. */
 public sealed interface DecisionsFault {
-    /** Returns when it begins and ends. */
+    /** Returns when the fault is in effect. */
     TimeSpan span();
 
-    /** Agents are killed, and restart with what their disks hold. If the span has no end, they never do. */
+    /** Agents are killed, and restart from their disks. If the span has no end, they never restart. */
     record Crash(TimeSpan span, List<Integer> agents) implements DecisionsFault {}
 
-    /** Agents are killed, and restart from a copy of their disks that was taken earlier. */
+    /** Agents are killed, and restart from an earlier backup of their disks. */
     record Restore(TimeSpan span, List<Integer> agents, long copyNanos) implements DecisionsFault {}
 
     /** No datagram passes between these agents and the others. */
     record Partition(TimeSpan span, List<Integer> agents) implements DecisionsFault {}
 
-    /** A share of the datagrams is lost, and the others take up to so long. */
+    /** A share of the datagrams is lost, and the rest are delayed by up to {@code latencyNanos}. */
     record Loss(TimeSpan span, double share, long latencyNanos) implements DecisionsFault {}
 
     /** The wall clocks of agents are ahead, or behind if the offset is negative. */
@@ -31,8 +31,8 @@ public sealed interface DecisionsFault {
     }
 
     /**
-     * Replaced voters restart from a copy that still has them as voters. They run apart, reject every question, and rejoin the
-     * others at the end of the span.
+     * Replaced voters restart from a backup in which they are still voters. They run in a partition, reject every
+     * question, and rejoin at the end of the span.
      */
     record Fork(TimeSpan span, List<Integer> agents, long copyNanos) implements DecisionsFault {}
 }

@@ -21,7 +21,7 @@ final class DecisionsFaultInjector {
     private final SimulatedAuthority authority;
     private final Timeline time;
     private final DecisionsNetwork network;
-    /** The agents that will be restored or crash for good, once for each such fault. */
+    /** The agents that will be restored or crash permanently, once for each such fault. */
     private final List<Integer> toLoseDisk = new ArrayList<>();
 
     private int forksApart;
@@ -33,7 +33,7 @@ final class DecisionsFaultInjector {
         this.network = swarm.network();
     }
 
-    /** Schedules a fault whose times count from now. */
+    /** Schedules a fault. Its times are relative to now. */
     void schedule(DecisionsFault fault) {
         switch (fault) {
             case Crash(TimeSpan span, List<Integer> agents) -> {
@@ -67,8 +67,8 @@ final class DecisionsFaultInjector {
     }
 
     /**
-     * The fork waits until the new voters have begun: before that, its agents would be a quorum of present voters that lie. It
-     * rejoins once all running agents know the new voters.
+     * The fork waits until the new epoch has started: before that, its agents would be a Byzantine quorum of current
+     * voters. It rejoins once all running agents know the new voters.
      */
     private void schedule(Fork fork) {
         Consumer<DecidingAgent> restore = backUp(fork.agents(), fork.copyNanos());
@@ -103,7 +103,7 @@ final class DecisionsFaultInjector {
         });
     }
 
-    /** Schedules a backup. Returns what kills an agent and restores its disk from that backup. */
+    /** Schedules a backup. Returns an action that kills an agent and restores its disk from that backup. */
     private Consumer<DecidingAgent> backUp(List<Integer> agents, long copyNanos) {
         Map<Integer, SimulatedDisk> copies = new HashMap<>();
         time.after(copyNanos, () -> each(agents, agent -> copies.put(agent.index(), agent.backUp())));

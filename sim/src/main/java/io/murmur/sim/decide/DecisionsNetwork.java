@@ -35,7 +35,7 @@ final class DecisionsNetwork {
         losses.remove(loss);
     }
 
-    /** Returns how long the next datagram between two agents takes, or {@link #LOST}. */
+    /** Returns the latency of the next datagram between two agents, or {@link #LOST}. */
     long latencyNanos(int from, int to) {
         for (List<Integer> side : partitions) {
             if (side.contains(from) != side.contains(to)) {

@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one {@link DecisionsRun} simulates. Times count from the moment at which all agents know the first voters.
+ * The input of one {@link DecisionsRun}. Times are relative to when all agents know the first voters.
  *
- * @param voters the first voters, which have the indexes from 0 on
- * @param observers agents without a vote, which have the indexes after the voters'
+ * @param voters the number of initial voters, indexed from 0
+ * @param observers the number of agents without a vote, indexed after the voters
  * @param tree the settings of the tree of groups; null for a flat swarm
- * @param troubles from which each seed draws further questions and faults
+ * @param troubles the kinds from which each seed draws further questions and faults
  */
 public record DecisionsPlan(
         int voters,
@@ -27,13 +27,13 @@ public record DecisionsPlan(
         List<DecisionsFault> faults,
         Set<TroubleKind> troubles,
         long seed) {
-    /** The number of voters unless a scenario or an option names another one. */
+    /** The number of voters unless a scenario or an option sets it. */
     public static final int VOTERS_DEFAULT = 4;
 
-    /** For plans with troubles. Agents forget blocks and results within seconds, which real ones do after hundreds of blocks. */
+    /** The retention for plans with troubles. Agents prune within seconds instead of after hundreds of blocks. */
     public static final DecisionSettings SHORT_MEMORY = DecisionSettings.LOCAL.withRetention(8, 56);
 
-    /** Refuses what cannot be simulated. */
+    /** Rejects plans that cannot be simulated. */
     public DecisionsPlan {
         questions = List.copyOf(questions);
         faults = List.copyOf(faults);
@@ -47,7 +47,7 @@ public record DecisionsPlan(
         }
     }
 
-    /** Returns a plan that leaves all questions and faults to the seed. */
+    /** Returns a plan in which the seed determines all questions and faults. */
     public static DecisionsPlan of(int voters, Set<TroubleKind> troubles) {
         return new DecisionsPlan(
                 voters, observersForTroubles(voters), SHORT_MEMORY, null, List.of(), List.of(), troubles, 1);
@@ -67,17 +67,17 @@ public record DecisionsPlan(
         return index < voters ? "v" + index : "o" + (index - voters);
     }
 
-    /** Returns the same plan with another seed. */
+    /** Returns a copy with another seed. */
     public DecisionsPlan withSeed(long other) {
         return new DecisionsPlan(voters, observers, settings, tree, questions, faults, troubles, other);
     }
 
-    /** Returns the number of all agents. */
+    /** Returns the total number of agents. */
     int agents() {
         return voters + observers;
     }
 
-    /** Returns the plan with drawn questions and faults in place of its troubles. */
+    /** Returns a copy with the drawn questions and faults instead of its troubles. */
     DecisionsPlan with(List<QuestionBatch> drawnQuestions, List<DecisionsFault> drawnFaults) {
         List<QuestionBatch> allQuestions = new ArrayList<>(questions);
         allQuestions.addAll(drawnQuestions);

@@ -5,17 +5,12 @@ import java.util.List;
 /**
  * The result of a {@link DecisionsRun}.
  *
- * @param plan with the questions and faults that the seed drew
- * @param troubles that the seed drew
- * @param questions that agents accepted
- * @param refused questions that agents did not accept
- * @param results questions that got a result
- * @param blocks that the voters decided
- * @param rounds the most that a block took
- * @param seconds of virtual time
- * @param datagrams that an agent sent, on average
- * @param violations of the promises; empty if all held
- * @param wallSeconds that the run took
+ * @param plan includes the questions and faults that the seed drew
+ * @param troubles the kinds that the seed drew
+ * @param questions the number of questions that agents accepted
+ * @param refused the number that they rejected
+ * @param results the number that got a result
+ * @param blocks the length of the chain
  */
 public record DecisionsResult(
         DecisionsPlan plan,
@@ -36,7 +31,6 @@ public record DecisionsResult(
         return violations.isEmpty();
     }
 
-    /** Returns the first violation, or what was decided. */
     @Override
     public String why() {
         return isPassed()

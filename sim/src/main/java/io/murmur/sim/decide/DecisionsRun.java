@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of whole agents that decide. After the last fault a voter asks one more question, which all accept. The run ends when
- * no question is open any more. The same plan gives the same run.
+ * One deterministic run of whole agents. After the last fault a voter asks one more question, which all accept. The run
+ * ends when no question is open.
  */
 public final class DecisionsRun {
     /** How long the voters have to close all questions after the last fault. */
@@ -53,7 +53,7 @@ public final class DecisionsRun {
         workload = new QuestionWorkload(swarm, oneResult::hasResult, openQuestions);
     }
 
-    /** Simulates a plan until all questions are closed, one has two results, or the time is up. */
+    /** Simulates a plan until all questions are closed, one has two results, or the run times out. */
     public static DecisionsResult of(DecisionsPlan plan) {
         long wallNanos = System.nanoTime();
         DecisionsRun run = new DecisionsRun(plan);

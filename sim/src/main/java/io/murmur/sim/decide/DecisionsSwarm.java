@@ -34,7 +34,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Whole agents on one thread, wired as the sidecar wires them: membership, gossip and {@link Decisions}. Entries have no seals. */
+/**
+ * Whole agents on one thread, wired as in the sidecar: membership, gossip and {@link Decisions}. Entries are unsigned.
+ */
 final class DecisionsSwarm {
     static final int AUTHORITY = -1;
 
@@ -55,7 +57,7 @@ final class DecisionsSwarm {
     private final List<DecidingAgent> agents;
     private long datagrams;
 
-    /** @param onResult is called with each result that any agent learns */
+    /** {@code onResult} is called for each result that any agent learns. */
     DecisionsSwarm(DecisionsPlan plan, BiConsumer<DecidingAgent, DecisionEvent.Decided> onResult) {
         this.plan = plan;
         this.onResult = onResult;
@@ -82,7 +84,7 @@ final class DecisionsSwarm {
                         : null);
     }
 
-    /** Makes the agent that a machine starts from its disk. */
+    /** Creates the agent that a machine starts from its disk. */
     Agent newAgent(DecidingAgent host, SimulatedDisk disk, int starts) {
         int index = host.index();
         Bytes key = IdealSignatures.key(index);
@@ -137,7 +139,7 @@ final class DecisionsSwarm {
         return agents;
     }
 
-    /** Returns the running agents that have not forked. The promises are about these. */
+    /** Returns the agents that the guarantees apply to: those that are running and have not forked. */
     Stream<DecidingAgent> checked() {
         return agents.stream().filter(agent -> agent.isRunning() && !agent.isForked());
     }

@@ -13,8 +13,8 @@ import io.murmur.protocol.wire.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * Signatures that cost a hash. Anybody could compute one, so they are worth something only where nobody tries: in the simulation
- * liars, too, sign with their own keys alone.
+ * Signatures that cost one hash. They are trivially forgeable, but simulated voters, even Byzantine ones, sign only
+ * with their own keys.
  */
 final class IdealSignatures {
 
@@ -24,12 +24,12 @@ final class IdealSignatures {
         this.hasher = hasher;
     }
 
-    /** Returns the public key of a voter. Keys ascend with the numbers of their voters. */
+    /** Returns a voter's public key. Keys sort by voter index. */
     static Bytes key(int voter) {
         return Bytes.of(ByteBuffer.allocate(EpochVoter.KEY_BYTES).putInt(voter).array());
     }
 
-    /** Returns the key pair of an agent. */
+    /** Returns an agent's signer. */
     OwnSignature of(int agent) {
         Bytes key = key(agent);
         return new OwnSignature() {
@@ -49,13 +49,13 @@ final class IdealSignatures {
         return sign(message, epoch, message.voter());
     }
 
-    /** Signs with the key of a voter, whatever name the message bears. */
+    /** Signs with the given signer's key, regardless of the voter that the message names. */
     Bytes sign(Signed message, Epoch epoch, int signer) {
         return sign(key(signer), message.subject(epoch.hash(), hasher));
     }
 
-    /** Returns whether a message is by the voter whose name it bears. */
-    boolean isGenuine(Signed message, Epoch epoch) {
+    /** Returns whether the voter that a message names signed it. */
+    boolean isAuthentic(Signed message, Epoch epoch) {
         return message.signature().equals(sign(message, epoch));
     }
 

@@ -4,44 +4,40 @@ import io.murmur.hierarchical.voting.agreement.Decision;
 import io.murmur.hierarchical.voting.agreement.Signed;
 import java.util.List;
 
-/**
- * The voice of a liar with one life. It follows the rules, but for some time others hear something else of it.
- *
- * @param deceit what they hear then
- */
-record LiarVoice(Seat seat, Liars group, Deceit deceit, Surroundings around) implements SimulatedVoter.Voice {
-    private boolean lies() {
-        return group.when().holds(around.time().nowNanos());
+/** A Byzantine voter with a single instance. It runs the protocol, but tampers with its output for a period. */
+record LiarVoice(Seat endpoint, Liars group, Deceit tampering, Surroundings context) implements SimulatedVoter.Voice {
+    private boolean isActive() {
+        return group.when().holds(context.time().nowNanos());
     }
 
     @Override
     public void say(Signed message) {
-        VotersNetwork network = around.network();
+        VotersNetwork network = context.network();
         for (int other = 0; other < network.size(); other++) {
-            List<Signed> told = other == seat.voter() ? List.of() : answer(other, List.of(message));
-            if (!told.isEmpty()) {
-                network.send(seat, other, voter -> voter.hear(seat, told));
+            List<Signed> outgoing = other == endpoint.voter() ? List.of() : answer(other, List.of(message));
+            if (!outgoing.isEmpty()) {
+                network.send(endpoint, other, voter -> voter.hear(endpoint, outgoing));
             }
         }
     }
 
     @Override
-    public List<Signed> answer(int other, List<Signed> answer) {
-        return lies() ? deceit.told(other, answer) : answer;
+    public List<Signed> answer(int other, List<Signed> response) {
+        return isActive() ? tampering.told(other, response) : response;
     }
 
     @Override
     public boolean asks() {
-        return group.lies() != Lies.SILENT || !lies();
+        return group.lies() != Lies.SILENT || !isActive();
     }
 
     @Override
     public void overhear(Signed message) {
-        deceit.overhear(message);
+        tampering.overhear(message);
     }
 
     @Override
     public void decided(Decision decision) {
-        // what a liar decides counts for nobody
+        // the decisions of Byzantine voters are not checked
     }
 }

@@ -1,15 +1,15 @@
 package io.murmur.sim.decide;
 
 /**
- * Some voters that lie in the same way.
+ * A group of Byzantine voters with the same behaviour.
  *
- * @param when they do so. At other times they follow the rules
+ * @param when the period of that behaviour. At other times they follow the protocol
  */
 public record Liars(Lies lies, int count, TimeSpan when) {
-    /** Refuses what cannot be simulated. */
+    /** Rejects groups that cannot be simulated. */
     public Liars {
         if (lies == Lies.EQUIVOCATE && !when.equals(TimeSpan.ALWAYS)) {
-            throw new IllegalArgumentException("a voter with two lives has them from the start to the end");
+            throw new IllegalArgumentException("an equivocating voter must equivocate for the whole run");
         }
     }
 }

@@ -1,15 +1,15 @@
 package io.murmur.sim.decide;
 
-/** What liars do. */
+/** The behaviours of Byzantine voters. */
 public enum Lies {
-    /** Each liar shows one half of the others another voter than the other half. */
+    /** Runs two instances under one identity, each talking to half of the voters. */
     EQUIVOCATE,
-    /** Liars say nothing. */
+    /** Sends nothing. */
     SILENT,
-    /** Liars give what they sign to a part of the others only. */
+    /** Sends its own messages to only some of the voters. */
     HIDE,
-    /** Liars vote in the names of others, too. They have only their own keys to sign with. */
+    /** Also votes in the names of others, signing with its own key. */
     FORGE,
-    /** Liars send old messages of others again. */
+    /** Also resends old messages of others. */
     REPLAY
 }

@@ -10,12 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks "one question, one result" over all agents and the whole run. Unlike an agent, it forgets nothing.
- *
+ * Checks that each question has one result, across all agents and the whole run. Unlike an agent, it prunes nothing.
  * <ul>
- *   <li>A question has a result in one block only.
- *   <li>A height has one block only.
- *   <li>No block of an epoch follows the end of that epoch.
+ * <li>A question has a result in only one block.
+ * <li>A height has only one block.
+ * <li>No block of an epoch follows the end of that epoch.
  * </ul>
  */
 final class OneResultChecker {
@@ -30,7 +29,7 @@ final class OneResultChecker {
         }
     }
 
-    /** Records a result that an agent has learnt. Returns whether it is new to the checker. */
+    /** Records a result that an agent has learned. Returns whether it is new to the checker. */
     boolean record(String agent, QuestionResult result, long height) {
         Recorded next = new Recorded(result, height, agent);
         Recorded first = results.putIfAbsent(result.question(), next);

@@ -12,25 +12,25 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks "no question left open", once the faults are over and every question is due.
- *
+ * Checks that no question is left open once the faults are over and every question is due.
  * <ul>
- *   <li>No agent lists an open question.
- *   <li>Each question whose entry an agent holds has a result. So a question that was lost with its author's disk needs none.
+ * <li>No agent lists an open question.
+ * <li>Each question whose entry is stored at any agent has a result. One that was lost with its author's disk needs
+ *     none.
  * </ul>
  *
- * <p>A <i>late</i> question needs no result either. It has not reached a quorum of voters within as many blocks as agents keep,
- * counted from the last block that its author knew. Voters may be unable to tell it from a question whose result they have
- * forgotten.
+ * <p>A <i>late</i> question needs no result either: one that has not reached a quorum of voters within
+ * {@code blocksKept} blocks of its author's last block. Voters may be unable to distinguish it from a question whose
+ * result they have pruned.
  */
 final class OpenQuestionChecker {
     private final DecisionsSwarm swarm;
     private final OneResultChecker results;
     private final int blocksKept;
     private final int quorum;
-    /** The places of the questions' entries in the state, by the ids of the questions. */
-    private final Map<Hash, Hash> places = new LinkedHashMap<>();
-    /** Questions by the length of the chain at which they must have reached a quorum. */
+    /** The key hash of each question's entry, by question id. */
+    private final Map<Hash, Hash> keyHashes = new LinkedHashMap<>();
+    /** Questions by the chain length at which they must have reached a quorum. */
     private final TreeMap<Long, List<Hash>> deadlines = new TreeMap<>();
 
     private final Set<Hash> late = new HashSet<>();
@@ -44,7 +44,7 @@ final class OpenQuestionChecker {
 
     /** Records a question that an agent has just asked. */
     void asked(DecidingAgent author, Hash id, byte[] key) {
-        places.put(id, Scope.SWARM.place(key, swarm.hasher()));
+        keyHashes.put(id, Scope.SWARM.place(key, swarm.hasher()));
         if (author.isForked()) {
             late.add(id); // its last block is not on the chain at all
         }
@@ -54,7 +54,7 @@ final class OpenQuestionChecker {
         findLate();
     }
 
-    /** Finds the questions that are late now. To be called whenever the chain has grown. */
+    /** Marks the questions that have become late. Must be called whenever the chain grows. */
     void findLate() {
         while (!deadlines.isEmpty() && deadlines.firstKey() <= results.blocks()) {
             for (Hash id : deadlines.pollFirstEntry().getValue()) {
@@ -69,12 +69,12 @@ final class OpenQuestionChecker {
     }
 
     int questions() {
-        return places.size();
+        return keyHashes.size();
     }
 
-    /** Returns what is still open, one line for each agent. */
+    /** Returns one line for each agent that still has an open question. */
     List<String> violations() {
-        List<Hash> undecided = places.keySet().stream()
+        List<Hash> undecided = keyHashes.keySet().stream()
                 .filter(id -> !results.hasResult(id) && !late.contains(id))
                 .toList();
         List<String> violations = new ArrayList<>();
@@ -91,7 +91,7 @@ final class OpenQuestionChecker {
     }
 
     private boolean holds(DecidingAgent agent, Hash id) {
-        Entry entry = agent.agent().state().get(places.getOrDefault(id, Hash.ZERO));
+        Entry entry = agent.agent().state().get(keyHashes.getOrDefault(id, Hash.ZERO));
         return entry != null && !entry.isTombstone();
     }
 

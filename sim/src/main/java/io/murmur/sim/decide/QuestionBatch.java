@@ -1,14 +1,14 @@
 package io.murmur.sim.decide;
 
 /**
- * Questions that one agent asks at a fixed rate. An agent that is down, or has no room, skips a question.
+ * Questions that one agent asks at a fixed rate. An agent that is down or over its quota skips a question.
  *
- * @param author the index of the agent
- * @param atNanos when it asks the first one
- * @param everyNanos the time between two of them
- * @param untilNanos how long each one is open
- * @param answerAfterNanos how long the voters wait before they answer
- * @param cancelAfterNanos when the author cancels each one; {@link #NEVER} if it does not
+ * @param author the agent's index
+ * @param atNanos the time of the first question
+ * @param everyNanos the interval between questions
+ * @param untilNanos how long each is open
+ * @param answerAfterNanos the delay before the voters answer
+ * @param cancelAfterNanos the delay before the author cancels each; {@link #NEVER} if it does not
  */
 public record QuestionBatch(
         int author,
@@ -25,13 +25,13 @@ public record QuestionBatch(
     /** Outlasts a run, so that only a quorum of answers can close the question. */
     public static final long LONG_NANOS = 6 * 3_600 * Timeline.SECOND;
 
-    /** What the voters answer. */
+    /** How the voters answer. */
     public enum Answers {
         /** All accept. */
         ACCEPT,
         /** Half accept and half reject. */
         SPLIT,
-        /** Nobody answers. */
+        /** No voter answers. */
         NONE
     }
 
@@ -40,12 +40,12 @@ public record QuestionBatch(
         return new QuestionBatch(author, atNanos, 1, 0, LONG_NANOS, Answers.ACCEPT, answerAfterNanos, NEVER);
     }
 
-    /** Returns questions that nobody answers. */
+    /** Returns questions that no voter answers. */
     static QuestionBatch unanswered(int author, long atNanos, int count, long everyNanos, long untilNanos) {
         return new QuestionBatch(author, atNanos, count, everyNanos, untilNanos, Answers.NONE, 0, NEVER);
     }
 
-    /** Returns when the voters have all that they need to close the last question. */
+    /** Returns when the last question becomes ripe. */
     long dueNanos() {
         long answeredNanos = answers == Answers.ACCEPT ? answerAfterNanos : NEVER;
         return atNanos + (count - 1) * everyNanos + Math.min(untilNanos, Math.min(answeredNanos, cancelAfterNanos));

@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The applications beside the agents: they ask, answer and cancel questions as the HTTP API does. */
+/** The simulated applications. They ask, answer and cancel questions as the HTTP API does. */
 final class QuestionWorkload {
     private static final int ACCEPT = 1;
     private static final int REJECT = 2;
 
-    /** Far fewer open questions than voters may have. */
+    /** Far below the voters' quota of open questions. */
     private static final int FEW = 100;
 
     private static final long POLL_NANOS = 200 * Timeline.MILLI;
@@ -44,19 +44,19 @@ final class QuestionWorkload {
         this.checker = checker;
     }
 
-    /** Returns how many questions a running agent did not accept. */
+    /** Returns the number of questions that running agents rejected. */
     int refused() {
         return refused;
     }
 
-    /** Schedules questions whose times count from now. */
+    /** Schedules questions. Their times are relative to now. */
     void schedule(QuestionBatch batch) {
         for (int i = 0; i < batch.count(); i++) {
             time.after(batch.atNanos() + i * batch.everyNanos(), () -> ask(batch));
         }
     }
 
-    /** Asks one question now. Returns its id, or null if the agent is down or refuses. */
+    /** Asks one question now. Returns its id, or null if the agent is down or rejects it. */
     @Nullable
     Hash ask(QuestionBatch batch) {
         DecidingAgent author = swarm.agents().get(batch.author());
@@ -64,7 +64,7 @@ final class QuestionWorkload {
             return null;
         }
         String name = "question " + attempts++;
-        // by the true time, so that a wrong clock cannot move the end beyond the run
+        // use the true time, so that a skewed clock cannot move the deadline beyond the run
         long endMillis = (swarm.nowNanos() + batch.untilNanos()) / Timeline.MILLI;
         Bytes question = new Question(name, Question.YES_OR_NO, endMillis).encode();
         byte[] key = author.decisions().questionKey(name);
@@ -88,7 +88,7 @@ final class QuestionWorkload {
         return id;
     }
 
-    /** Returns whether an agent that has no room is a voter, and voters have asked only a few of the open questions. */
+    /** Returns whether an author that is over quota is a voter, although voters have few open questions. */
     private boolean isCrowdedOut(DecidingAgent author) {
         DecisionView view = author.decisions().view();
         SignedEpoch now = view.founding();
@@ -102,7 +102,7 @@ final class QuestionWorkload {
                 < FEW;
     }
 
-    /** Returns a line for each voter whose question was refused because of the questions of others. */
+    /** Returns a line for each voter whose question was rejected because of other agents' questions. */
     List<String> violations() {
         return List.copyOf(crowdedOut);
     }
@@ -113,7 +113,7 @@ final class QuestionWorkload {
         return outcome[0] instanceof Outcome.Written;
     }
 
-    /** Returns whether there is no need to try again. */
+    /** Returns false if the cancellation must be retried. */
     private boolean cancel(DecidingAgent author, Hash id, byte[] key) {
         if (!author.isRunning()) {
             return false;
@@ -122,7 +122,7 @@ final class QuestionWorkload {
         return withdrawal == null || put(author, key, withdrawal);
     }
 
-    /** Each application answers once after each start of its agent, as soon as that is a voter and knows the question. */
+    /** Each application answers once per start of its agent, as soon as the agent is a voter and knows the question. */
     private void answer(Hash id, Answers answers) {
         int[] answeredAtStart = new int[swarm.agents().size()];
         time.retry(POLL_NANOS, () -> {

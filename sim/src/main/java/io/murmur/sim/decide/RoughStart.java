@@ -7,19 +7,20 @@ import io.murmur.sim.network.Cut;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the network does until it is timely. What is null is up to the seed: some runs have a worse network than others.
+ * The network's faults before it becomes timely, at the global stabilisation time (GST). The seed determines components
+ * that are null.
  *
  * @param loss the share of datagrams lost, 0..1
- * @param slowestNanos how long a datagram takes at most
- * @param cut when the network is cut in two
- * @param timelyNanos when the network becomes timely
+ * @param slowestNanos the maximum latency
+ * @param cut when the network is partitioned
+ * @param timelyNanos the GST
  */
 public record RoughStart(
         @Nullable Double loss,
         @Nullable Long slowestNanos,
         @Nullable TimeSpan cut,
         long timelyNanos) {
-    /** All of it is up to the seed, for 10 s. */
+    /** Faults drawn from the seed, for 10 s. */
     public static final RoughStart USUAL = new RoughStart(null, null, null, 10 * Timeline.SECOND);
 
     static final long FAST_NANOS = 5 * Timeline.MILLI;
@@ -31,10 +32,10 @@ public record RoughStart(
     private static final long CUT = 1;
     private static final long ROUGHNESS = 2;
 
-    /** Refuses what would never happen. */
+    /** Rejects a partition that lasts beyond the GST. */
     public RoughStart {
         if (cut != null && cut.toNanos() > timelyNanos) {
-            throw new IllegalArgumentException("the network is cut when it should be timely");
+            throw new IllegalArgumentException("the cut must end before the network is timely");
         }
     }
 

@@ -1,12 +1,12 @@
 package io.murmur.sim.decide;
 
 /**
- * Where a message comes from.
+ * The network identity of one instance of a voter.
  *
- * @param voter its number
- * @param half 0 or 1: the half of the others, those with even or odd numbers, that a liar's twin lives with
- * @param isLiar whether it may say what is not true
- * @param isTwin whether it is one of two voters that a liar runs under one number
+ * @param voter the voter's index
+ * @param half 0 or 1: whether a twin talks to the voters with even or with odd indexes
+ * @param isLiar whether it is Byzantine
+ * @param isTwin whether it is one of two instances that share an index
  */
 record Seat(int voter, int half, boolean isLiar, boolean isTwin) {
     static Seat honest(int voter) {
@@ -21,7 +21,7 @@ record Seat(int voter, int half, boolean isLiar, boolean isTwin) {
         return new Seat(voter, half, true, true);
     }
 
-    /** Returns whether it takes messages from there. A twin knows its own half only, and so tells it a story that fits. */
+    /** Returns whether it receives from a sender. A twin sees only its half, so its messages are plausible there. */
     boolean hears(Seat from) {
         return !isTwin || from.half == half;
     }

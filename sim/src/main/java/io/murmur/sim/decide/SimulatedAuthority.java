@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The authority and its operator: it names voters, and runs {@code murmur found} until they have begun. */
+/** The authority and its operator. It names voters, and repeats {@code murmur found} until their epoch has started. */
 final class SimulatedAuthority {
     private final DecisionsSwarm swarm;
     private final Hash seed;
@@ -33,32 +33,32 @@ final class SimulatedAuthority {
         last = next;
         Bytes signature =
                 swarm.signatures().of(DecisionsSwarm.AUTHORITY).sign(SignedEpoch.subject(next, swarm.hasher()));
-        SignedEpoch founding = new SignedEpoch(next, signature);
+        SignedEpoch signedEpoch = new SignedEpoch(next, signature);
         swarm.time().retry(Timeline.SECOND, () -> {
-            boolean hasBegun = swarm.checked().anyMatch(agent -> naming(agent) >= next.naming());
-            if (!hasBegun) {
+            boolean hasStarted = swarm.checked().anyMatch(agent -> naming(agent) >= next.naming());
+            if (!hasStarted) {
                 swarm.checked()
                         .filter(agent -> Objects.equals(agent.decisions().view().named(), before))
                         .findFirst()
-                        .ifPresent(agent -> publish(agent, founding));
+                        .ifPresent(agent -> publish(agent, signedEpoch));
             }
-            return hasBegun;
+            return hasStarted;
         });
     }
 
-    private void publish(DecidingAgent through, SignedEpoch founding) {
-        byte[] key = through.decisions().epochKey(founding.epoch());
+    private void publish(DecidingAgent through, SignedEpoch signedEpoch) {
+        byte[] key = through.decisions().epochKey(signedEpoch.epoch());
         through.input(
-                agent -> agent.put(swarm.nowNanos(), key, founding.encode().toArray(), Scope.SWARM));
+                agent -> agent.put(swarm.nowNanos(), key, signedEpoch.encode().toArray(), Scope.SWARM));
     }
 
-    /** Returns whether an agent is in an epoch of the voters that were named last. */
+    /** Returns whether an agent is in an epoch of the most recently named voters. */
     boolean isCurrent(DecidingAgent agent) {
         return last != null && naming(agent) == last.naming();
     }
 
     private static int naming(DecidingAgent agent) {
-        SignedEpoch founding = agent.decisions().view().founding();
-        return founding == null ? -1 : founding.epoch().naming();
+        SignedEpoch signedEpoch = agent.decisions().view().founding();
+        return signedEpoch == null ? -1 : signedEpoch.epoch().naming();
     }
 }

@@ -9,7 +9,7 @@ import io.murmur.protocol.wire.Bytes;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The data folder of a simulated agent. Every write is durable at once. */
+/** The data directory of a simulated agent. Every write is immediately durable. */
 final class SimulatedDisk implements DecisionStore {
     private final Map<String, Bytes> decisions = new TreeMap<>();
     private State state;
@@ -21,7 +21,7 @@ final class SimulatedDisk implements DecisionStore {
         this.state = state;
     }
 
-    /** Saves what the agent holds outside its decisions. */
+    /** Saves the agent's entries, last version and incarnation. */
     void save(Agent agent) {
         Member self = agent.roster().find(agent.id());
         state = agent.state();
@@ -38,7 +38,7 @@ final class SimulatedDisk implements DecisionStore {
         return copy;
     }
 
-    /** Notes for the checkers that the agent knows the block of a height. */
+    /** Records for the checkers that the agent knows the block of a height. */
     void learnt(long height) {
         knownBlocks = Math.max(knownBlocks, height + 1);
     }

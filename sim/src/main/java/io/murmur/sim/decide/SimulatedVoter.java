@@ -17,30 +17,30 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A voter with its disk, its clock and its crashes. It follows the rules. What others hear of it is up to its {@link Voice}. */
+/** A voter with a disk, a clock and crashes. It follows the protocol; its {@link Voice} determines what it sends. */
 final class SimulatedVoter implements AgreementHost {
-    /** The longest time from a crash to the restart. */
+    /** The maximum time from a crash to the restart. */
     static final long DOWN_NANOS = 2 * Timeline.SECOND;
 
     private static final long START_MILLIS = 1_800_000_000_000L;
-    private static final long ASK_NANOS = 50 * Timeline.MILLI;
+    private static final long RETRANSMIT_NANOS = 50 * Timeline.MILLI;
     private static final long START_WITHIN_NANOS = 100 * Timeline.MILLI;
     private static final long CLOCK_MILLIS = 6_000;
     private static final int FULL_DISK = 50;
 
-    private final Seat seat;
+    private final Seat endpoint;
     private final VotingPlan plan;
     private final VotedQuestion question;
     private final IdealSignatures signatures;
     private final VotersNetwork network;
     private final Timeline time;
-    private final Voice voice;
+    private final Voice behaviour;
     private final SplittableRandom random;
     private final long clockMillis;
     private VoterState disk;
     private @Nullable Running running;
 
-    /** What a crash ends. Each start makes another one, so it is no record. */
+    /** The state that a crash discards. Not a record, because instances are compared by identity. */
     private static final class Running {
         private final Agreement agreement;
         private final Exchange exchange;
@@ -51,47 +51,47 @@ final class SimulatedVoter implements AgreementHost {
         }
     }
 
-    /** How a voter speaks to the others. */
+    /** Controls what a voter sends. */
     interface Voice {
-        /** Tells all others what it signed. */
+        /** Sends a signed message to the other voters. */
         void say(Signed message);
 
-        /** Returns what it tells another voter that asks for lost messages. */
-        default List<Signed> answer(int other, List<Signed> answer) {
-            return answer;
+        /** Returns the messages to send in response to another voter's retransmission request. */
+        default List<Signed> answer(int other, List<Signed> response) {
+            return response;
         }
 
-        /** Returns whether it asks the others for lost messages. */
+        /** Returns whether the voter sends retransmission requests. */
         default boolean asks() {
             return true;
         }
 
-        /** Takes what another voter says, beside the voter itself. */
+        /** Observes a received message. */
         default void overhear(Signed message) {
-            // those that follow the rules need no more than the voter does
+            // honest voters need no hook
         }
 
         void decided(Decision decision);
     }
 
-    SimulatedVoter(Seat seat, Surroundings around, Voice voice, SplittableRandom random) {
-        this.seat = seat;
-        this.plan = around.plan();
-        this.question = around.question();
-        this.signatures = around.signatures();
-        this.network = around.network();
-        this.time = around.time();
-        this.voice = voice;
+    SimulatedVoter(Seat endpoint, Surroundings context, Voice behaviour, SplittableRandom random) {
+        this.endpoint = endpoint;
+        this.plan = context.plan();
+        this.question = context.question();
+        this.signatures = context.signatures();
+        this.network = context.network();
+        this.time = context.time();
+        this.behaviour = behaviour;
         this.random = random;
         this.clockMillis = random.nextLong(-CLOCK_MILLIS, CLOCK_MILLIS + 1);
         this.disk = VoterState.at(0);
     }
 
-    Seat seat() {
-        return seat;
+    Seat endpoint() {
+        return endpoint;
     }
 
-    /** Plans when it starts, and whether it crashes before the network is timely. */
+    /** Schedules the start, and possibly a crash before the network is timely. */
     void plan() {
         time.after(random.nextLong(START_WITHIN_NANOS), this::start);
         if (crashes(random.nextInt())) {
@@ -102,9 +102,9 @@ final class SimulatedVoter implements AgreementHost {
         }
     }
 
-    /** The last bit counts most. So the voters that crash are those of earlier releases, which drew one of two. */
-    private boolean crashes(int luck) {
-        return Integer.toUnsignedLong(Integer.reverse(luck)) < plan.crashes() * (1L << Integer.SIZE);
+    /** Reverses the bits, so that at a share of 0.5 a seed crashes the same voters as in earlier releases. */
+    private boolean crashes(int bits) {
+        return Integer.toUnsignedLong(Integer.reverse(bits)) < plan.crashes() * (1L << Integer.SIZE);
     }
 
     void restart() {
@@ -114,58 +114,58 @@ final class SimulatedVoter implements AgreementHost {
         start();
     }
 
-    /** Only honest voters do: what liars do wrong is said of them. */
+    /** Only honest voters break rules. Byzantine behaviour is configured separately. */
     private boolean breaks(BrokenRule rule) {
-        return !seat.isLiar() && plan.breaks().contains(rule);
+        return !endpoint.isLiar() && plan.breaks().contains(rule);
     }
 
     private void start() {
         Agreement agreement = new Agreement(
-                question.counted(), seat.voter(), question.epoch().seed(), disk, AgreementSettings.LOCAL, this);
-        Running started = new Running(agreement, new Exchange(agreement, seat.voter()));
+                question.counted(), endpoint.voter(), question.epoch().seed(), disk, AgreementSettings.LOCAL, this);
+        Running started = new Running(agreement, new Exchange(agreement, endpoint.voter()));
         running = started;
         agreement.start();
         ask(started);
     }
 
-    /** Asks another voter for lost messages, again and again until there is a decision. */
-    private void ask(Running asking) {
-        if (asking != running || asking.agreement.decision() != null || network.size() == 1) {
+    /** Periodically requests lost messages from a random voter until there is a decision. */
+    private void ask(Running instance) {
+        if (instance != running || instance.agreement.decision() != null || network.size() == 1) {
             return;
         }
-        Missing missing = asking.exchange.ask();
-        int other = (seat.voter() + 1 + random.nextInt(network.size() - 1)) % network.size();
-        if (voice.asks()) {
-            network.send(seat, other, voter -> voter.answer(missing));
+        Missing missing = instance.exchange.ask();
+        int other = (endpoint.voter() + 1 + random.nextInt(network.size() - 1)) % network.size();
+        if (behaviour.asks()) {
+            network.send(endpoint, other, voter -> voter.answer(missing));
         }
-        time.after(ASK_NANOS, () -> ask(asking));
+        time.after(RETRANSMIT_NANOS, () -> ask(instance));
     }
 
     private void answer(Missing missing) {
         if (running != null) {
-            List<Signed> answer = voice.answer(missing.voter(), running.exchange.answer(missing));
-            if (!answer.isEmpty()) {
-                network.send(seat, missing.voter(), voter -> voter.hear(seat, answer));
+            List<Signed> response = behaviour.answer(missing.voter(), running.exchange.answer(missing));
+            if (!response.isEmpty()) {
+                network.send(endpoint, missing.voter(), voter -> voter.hear(endpoint, response));
             }
         }
     }
 
-    /** Takes messages that another voter sent, its own or those of others. */
+    /** Handles messages that another voter sent or relayed. */
     void hear(Seat from, List<Signed> messages) {
         for (Signed message : messages) {
             if (running != null && isTrusted(from, message)) {
-                voice.overhear(message);
+                behaviour.overhear(message);
                 running.agreement.receive(message);
             }
         }
     }
 
-    /** Checks only what liars send. An honest voter has checked what it passes on, and checking all takes long. */
+    /** Verifies only messages from Byzantine senders, for speed. An honest voter has verified what it relays. */
     private boolean isTrusted(Seat from, Signed message) {
-        return !from.isLiar() || breaks(BrokenRule.SKIPS_SIGNATURES) || signatures.isGenuine(message, question.epoch());
+        return !from.isLiar() || breaks(BrokenRule.SKIPS_SIGNATURES) || signatures.isAuthentic(message, question.epoch());
     }
 
-    /** Returns the time of its clock, which is some seconds wrong. */
+    /** Returns the voter's wall-clock time, which is skewed by some seconds. */
     private long nowMillis() {
         return START_MILLIS + clockMillis + time.nowNanos() / Timeline.MILLI;
     }
@@ -176,8 +176,8 @@ final class SimulatedVoter implements AgreementHost {
     }
 
     @Override
-    public boolean isSound(Block block) {
-        return question.isSound(block);
+    public boolean isWellFormed(Block block) {
+        return question.isWellFormed(block);
     }
 
     @Override
@@ -201,7 +201,7 @@ final class SimulatedVoter implements AgreementHost {
 
     @Override
     public void send(Signed message) {
-        voice.say(message);
+        behaviour.say(message);
     }
 
     @Override
@@ -214,7 +214,7 @@ final class SimulatedVoter implements AgreementHost {
         after(delayNanos, Agreement::retry);
     }
 
-    /** Does something later, unless the voter crashes before. */
+    /** Schedules an action that a crash cancels. */
     private void after(long delayNanos, Consumer<Agreement> action) {
         Running waiting = running;
         time.after(delayNanos, () -> {
@@ -226,6 +226,6 @@ final class SimulatedVoter implements AgreementHost {
 
     @Override
     public void decided(Decision decision) {
-        voice.decided(decision);
+        behaviour.decided(decision);
     }
 }

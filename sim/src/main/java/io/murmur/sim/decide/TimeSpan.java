@@ -1,18 +1,18 @@
 package io.murmur.sim.decide;
 
 /**
- * A part of a run.
+ * A period of a run.
  *
- * @param toNanos the first moment that is spared again
+ * @param toNanos exclusive
  */
 public record TimeSpan(long fromNanos, long toNanos) {
     /** The whole run. */
     public static final TimeSpan ALWAYS = new TimeSpan(0, Long.MAX_VALUE);
 
-    /** Refuses a time that ends before it begins. */
+    /** Rejects an empty or negative period. */
     public TimeSpan {
         if (fromNanos < 0 || toNanos <= fromNanos) {
-            throw new IllegalArgumentException("a time that ends when it begins, or before");
+            throw new IllegalArgumentException("a period must end after it starts");
         }
     }
 

@@ -3,7 +3,7 @@ package io.murmur.sim.decide;
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 
-/** Virtual time, and what is to happen in it. What is due at the same time happens in the order in which it was planned. */
+/** An event queue in virtual time. Events with the same time run in the order in which they were scheduled. */
 final class Timeline {
     static final long MILLI = 1_000_000;
     static final long SECOND = 1_000 * MILLI;
@@ -24,7 +24,7 @@ final class Timeline {
         return nowNanos;
     }
 
-    /** Has something happen after a time. */
+    /** Schedules an action after a delay. */
     void after(long delayNanos, Runnable action) {
         events.add(new Event(nowNanos + delayNanos, planned++, action));
     }
@@ -36,7 +36,7 @@ final class Timeline {
         }
     }
 
-    /** Lets time pass until a condition holds, or until the end. */
+    /** Runs events until a condition is true or the end time is reached. */
     void run(BooleanSupplier isDone, long endNanos) {
         while (!isDone.getAsBoolean()) {
             Event next = events.poll();

@@ -6,25 +6,25 @@ import java.util.Locale;
 public enum TroubleKind {
     /** Some or all agents are killed and restart. */
     RESTART,
-    /** Fewer than a third of the voters restart from an old copy of their disks. */
+    /** Fewer than a third of the voters restart from an old backup. */
     RESTORE,
-    /** A voter misses more blocks than agents keep, and is needed for a quorum afterwards. */
+    /** A voter misses more blocks than agents retain, and is then needed for a quorum. */
     ABSENCE,
-    /** The network is cut in two. */
+    /** The network is partitioned. */
     PARTITION,
     /** Datagrams are lost and delayed. */
     LOSS,
-    /** An author cancels its question, often while it is cut off. */
+    /** An author cancels its question, often during a partition. */
     CANCEL,
     /** The authority names other voters. */
     REPLACE,
-    /** A quorum of voters is replaced, and runs on apart from a backup. */
+    /** A quorum of voters is replaced, and continues from a backup in a partition. */
     FORK,
-    /** Some or all wall clocks are wrong by up to an hour. */
+    /** Some or all wall clocks are skewed by up to an hour. */
     CLOCK,
     /** An agent without a vote asks as fast as it can. */
     FLOOD,
-    /** An author leaves for good, its result becomes old, and all agents restart. */
+    /** An author leaves permanently, its result is pruned, and all agents restart. */
     FORGET;
 
     /** Returns its name in scenarios, options and reports. */

@@ -14,20 +14,20 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Draws the questions and faults of a run from its seed. The faults overlap freely, but stay within what the voters promise to
- * survive: fewer than a third of them are restored or lost for good.
+ * Draws the questions and faults of a run from its seed. Faults overlap freely, but stay within the fault model: fewer
+ * than a third of the voters are restored or permanently lost.
  */
 final class TroubleMix {
-    /** Troubles begin within this time. */
+    /** Troubles start within this time. */
     private static final long WINDOW_NANOS = 10 * SECOND;
 
-    /** By this time troubles are over. */
+    /** All troubles are over by this time. */
     private static final long OVER_NANOS = 22 * SECOND;
 
-    /** A run has this many of the plan's troubles on average, or all of them if they are fewer. */
+    /** The mean number of troubles in a run. A plan with fewer uses all of them. */
     private static final double TROUBLES_MEAN = 4;
 
-    /** Long enough for most questions of a series to get a block of their own, also while a proposer is down. */
+    /** Long enough for most questions of a series to get their own block, even while a proposer is down. */
     private static final long BLOCK_NANOS = 500 * MILLI;
 
     private static final long HOUR_NANOS = 3_600 * SECOND;
@@ -66,9 +66,9 @@ final class TroubleMix {
     private void addQuestions() {
         questions.add(QuestionBatch.accepted(agent(), 0, OVER_NANOS)); // open during all troubles
         for (int i = 0; i < 3; i++) {
-            questions.add(QuestionBatch.accepted(agent(), moment(), random.nextLong(5 * SECOND)));
+            questions.add(QuestionBatch.accepted(agent(), randomTime(), random.nextLong(5 * SECOND)));
         }
-        questions.add(new QuestionBatch(agent(), moment(), 1, 0, 5 * SECOND, Answers.SPLIT, 0, QuestionBatch.NEVER));
+        questions.add(new QuestionBatch(agent(), randomTime(), 1, 0, 5 * SECOND, Answers.SPLIT, 0, QuestionBatch.NEVER));
     }
 
     private void add(TroubleKind kind) {
@@ -85,7 +85,7 @@ final class TroubleMix {
             case CLOCK -> addClock();
             case FLOOD ->
                 questions.add(QuestionBatch.unanswered(
-                        outsider(), moment(), random.nextInt(10, 40), 10 * MILLI, random.nextLong(MILLI, 5 * SECOND)));
+                        outsider(), randomTime(), random.nextInt(10, 40), 10 * MILLI, random.nextLong(MILLI, 5 * SECOND)));
             case FORGET -> addForget();
         }
     }
@@ -100,18 +100,18 @@ final class TroubleMix {
         List<Integer> voters = pick(plan.voters(), plan.voters());
         List<Integer> absent = new ArrayList<>(voters.subList(0, tolerated()));
         absent.addAll(range(plan.voters(), random.nextInt(plan.voters(), plan.agents())));
-        long fromNanos = moment();
+        long fromNanos = randomTime();
         int blocks = plan.settings().blocksKept() * 3 / 2 + random.nextInt(2, 8);
         long toNanos = addSeries(voters.getLast(), fromNanos, blocks, BLOCK_NANOS) + SECOND;
         faults.add(new DecisionsFault.Crash(new TimeSpan(fromNanos, toNanos), absent));
-        // a restored voter may lose its vote, and no other one can be spared then
+        // a restored voter may be barred, and then no other voter can be spared
         if (!drawn.contains(TroubleKind.RESTORE)) {
             List<Integer> lost = voters.subList(tolerated(), 2 * tolerated());
             faults.add(new DecisionsFault.Crash(new TimeSpan(toNanos + SECOND, Long.MAX_VALUE), lost));
         }
     }
 
-    /** Adds questions that end at once. Returns when the last one is due. */
+    /** Adds questions that expire immediately. Returns when the last one is due. */
     private long addSeries(int author, long fromNanos, int count, long everyNanos) {
         QuestionBatch series = QuestionBatch.unanswered(author, fromNanos, count, everyNanos, MILLI);
         questions.add(series);
@@ -132,8 +132,8 @@ final class TroubleMix {
     }
 
     private void addReplace() {
-        if (!drawn.contains(TroubleKind.FORK)) { // which replaces voters, too
-            repeat(2, () -> faults.add(new DecisionsFault.Replace(moment(), pick(outsider(), plan.voters()))));
+        if (!drawn.contains(TroubleKind.FORK)) { // a fork also replaces voters
+            repeat(2, () -> faults.add(new DecisionsFault.Replace(randomTime(), pick(outsider(), plan.voters()))));
         }
     }
 
@@ -143,9 +143,9 @@ final class TroubleMix {
         List<Integer> former = voters.subList(0, quorum);
         List<Integer> next = new ArrayList<>(voters.subList(quorum, plan.voters()));
         next.addAll(range(plan.voters(), plan.voters() + quorum));
-        long atNanos = moment();
+        long atNanos = randomTime();
         faults.add(new DecisionsFault.Replace(atNanos, next));
-        // They return last. An agent that has not heard of its new voters cannot tell the two chains apart.
+        // The fork rejoins last. An agent that does not know the new voters cannot distinguish the two chains.
         TimeSpan apart = new TimeSpan(atNanos + SECOND, OVER_NANOS);
         faults.add(new DecisionsFault.Fork(apart, former, random.nextLong(atNanos + 1)));
         addSeries(former.getFirst(), apart.toNanos() - 5 * SECOND, random.nextInt(1, 20), 50 * MILLI);
@@ -158,7 +158,7 @@ final class TroubleMix {
     }
 
     private void addForget() {
-        long askedNanos = moment() / 2;
+        long askedNanos = randomTime() / 2;
         long goneNanos = askedNanos + 2 * SECOND;
         questions.add(QuestionBatch.accepted(outsider(), askedNanos, 0));
         faults.add(new DecisionsFault.Crash(new TimeSpan(goneNanos, Long.MAX_VALUE), List.of(outsider())));
@@ -193,7 +193,7 @@ final class TroubleMix {
         return pick(plan.agents(), random.nextInt(1, plan.agents() + 1));
     }
 
-    /** Returns so many of the first agents, in random order. */
+    /** Returns {@code count} random indexes below {@code among}, in random order. */
     private List<Integer> pick(int among, int count) {
         List<Integer> all = new ArrayList<>(range(0, among));
         Collections.shuffle(all, random);
@@ -204,12 +204,12 @@ final class TroubleMix {
         return IntStream.range(from, to).boxed().toList();
     }
 
-    private long moment() {
+    private long randomTime() {
         return random.nextLong(WINDOW_NANOS / MILLI) * MILLI;
     }
 
     private TimeSpan span(int secondsMax) {
-        long fromNanos = moment();
+        long fromNanos = randomTime();
         return new TimeSpan(fromNanos, fromNanos + random.nextLong(100, secondsMax * 1_000L) * MILLI);
     }
 }

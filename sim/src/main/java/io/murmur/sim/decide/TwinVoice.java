@@ -12,38 +12,38 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The voice of a liar's twin. A liar runs two voters under one number (after Twins, Bano et al. 2020). Both follow the rules, and
- * each speaks with one half of the others only. In some runs a twin also signs something else, and tells it to some of them.
+ * One twin of an equivocating voter (after Twins, Bano et al. 2020). Both twins run the protocol under one index, and
+ * each talks to half of the voters. In some runs a twin also sends conflicting messages within its half.
  *
- * @param lying the share of the others that hear something else
- * @param known blocks that liars have heard of
+ * @param conflictRate the probability that a recipient gets a conflicting message
+ * @param known the blocks that any twin has proposed
  */
-record TwinVoice(Seat seat, double lying, List<Block> known, Surroundings around, SplittableRandom random)
+record TwinVoice(Seat endpoint, double conflictRate, List<Block> known, Surroundings context, SplittableRandom random)
         implements SimulatedVoter.Voice {
     @Override
     public void say(Signed message) {
         if (message instanceof Proposal proposal) {
             known.add(proposal.block());
         }
-        VotersNetwork network = around.network();
-        Signed lie = lying > 0 ? lie(message) : message;
-        for (int other = seat.half(); other < network.size(); other += 2) {
-            if (other != seat.voter()) {
-                Signed told = random.nextDouble() < lying ? lie : message;
-                network.send(seat, other, voter -> voter.hear(seat, List.of(told)));
+        VotersNetwork network = context.network();
+        Signed conflicting = conflictRate > 0 ? conflicting(message) : message;
+        for (int other = endpoint.half(); other < network.size(); other += 2) {
+            if (other != endpoint.voter()) {
+                Signed outgoing = random.nextDouble() < conflictRate ? conflicting : message;
+                network.send(endpoint, other, voter -> voter.hear(endpoint, List.of(outgoing)));
             }
         }
     }
 
-    private Signed lie(Signed message) {
-        VotedQuestion question = around.question();
+    private Signed conflicting(Signed message) {
+        VotedQuestion question = context.question();
         return switch (message) {
             case Proposal proposal -> {
                 long millis = proposal.block().millis() + random.nextInt(1_000);
                 Block block = random.nextBoolean() ? question.block(millis) : question.falseBlock(millis);
                 known.add(block);
-                Proposal other = new Proposal(proposal.height(), proposal.round(), seat.voter(), -1, block, Bytes.NONE);
-                yield other.signed(around.signatures().sign(other, question.epoch()));
+                Proposal other = new Proposal(proposal.height(), proposal.round(), endpoint.voter(), -1, block, Bytes.NONE);
+                yield other.signed(context.signatures().sign(other, question.epoch()));
             }
             case Vote vote -> {
                 int pick = random.nextInt(known.size() + 1);
@@ -51,17 +51,17 @@ record TwinVoice(Seat seat, double lying, List<Block> known, Surroundings around
                 Vote other = new Vote(
                         vote.height(),
                         vote.round(),
-                        seat.voter(),
+                        endpoint.voter(),
                         vote.phase(),
                         new BlockChoice(block, -1),
                         Bytes.NONE);
-                yield other.signed(around.signatures().sign(other, question.epoch()));
+                yield other.signed(context.signatures().sign(other, question.epoch()));
             }
         };
     }
 
     @Override
     public void decided(Decision decision) {
-        // what a liar decides counts for nobody
+        // the decisions of Byzantine voters are not checked
     }
 }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-/** The question that the voters decide. All accept, and all know that; a liar may claim something else. */
+/**
+ * The single question of a {@link VotingRun}. All voters accept it and know each other's answers, but a Byzantine
+ * proposer may claim otherwise.
+ */
 final class VotedQuestion {
     private static final int ACCEPT = 1;
     private static final int REJECT = 2;
@@ -30,20 +33,20 @@ final class VotedQuestion {
 
     VotedQuestion(VotingPlan plan, IntUnaryOperator weights, Hasher hasher) {
         this.hasher = hasher;
-        Hash luck = Hash.of(SplitMix64.mix(plan.seed()), plan.seed(), 0, 0);
-        List<Nominee> seats = IntStream.range(0, plan.voters())
+        Hash seed = Hash.of(SplitMix64.mix(plan.seed()), plan.seed(), 0, 0);
+        List<Nominee> nominees = IntStream.range(0, plan.voters())
                 .mapToObj(voter -> new Nominee(IdealSignatures.key(voter), weights.applyAsInt(voter), String.valueOf(voter)))
                 .toList();
-        epoch = Epoch.named(null, 0, luck, WeightRule.STAKE, seats, hasher);
+        epoch = Epoch.named(null, 0, seed, WeightRule.STAKE, nominees, hasher);
         voters = epoch.voterSet();
         counted = plan.breaks().contains(BrokenRule.LOW_QUORUM) ? halved(plan) : voters;
-        accepted = result(luck, ACCEPT);
-        rejected = result(luck, REJECT);
+        accepted = result(seed, ACCEPT);
+        rejected = result(seed, REJECT);
     }
 
     /**
-     * Returns the voters without half of them, honest ones. Two thirds of the rest are a third of all. The kernel refuses a
-     * quorum that is as low as that, unless the others have no weight.
+     * Sets the weight of half of the voters, all honest, to 0. Two thirds of the rest are then a third of all.
+     * {@link VoterSet} rejects such a low quorum if it is set directly.
      */
     private static VoterSet halved(VotingPlan plan) {
         int heard = plan.honest() - Math.min(plan.honest(), plan.voters() / 2);
@@ -62,17 +65,17 @@ final class VotedQuestion {
         return epoch;
     }
 
-    /** Returns the voters that count for those that agree. That is all of them, unless a rule is broken. */
+    /** Returns the voter set that the agreement uses. It is the real one unless a rule is broken. */
     VoterSet counted() {
         return counted;
     }
 
-    /** Returns a block with the true result. */
+    /** Returns a block with the correct result. */
     Block block(long millis) {
         return block(millis, accepted);
     }
 
-    /** Returns a block that claims that all rejected. */
+    /** Returns a block that claims that all voters rejected. */
     Block falseBlock(long millis) {
         return block(millis, rejected);
     }
@@ -81,15 +84,15 @@ final class VotedQuestion {
         return Block.of(epoch.number(), 0, Hash.ZERO, millis, List.of(result), VoterReport.NONE, Hash.ZERO, hasher);
     }
 
-    boolean isSound(Block block) {
+    boolean isWellFormed(Block block) {
         return block.epoch() == epoch.number()
                 && block.height() == 0
                 && block.previous().isZero()
-                && block.addsUp(voters);
+                && block.isConsistent(voters);
     }
 
-    /** Returns whether a voter with this clock agrees to a block: its answers are those that were given, and its time fits. */
-    boolean isTrue(Block block, long nowMillis) {
+    /** Returns whether a voter with this clock accepts a block: its answers are correct, and its time is in range. */
+    boolean isAcceptable(Block block, long nowMillis) {
         return block.results().equals(List.of(accepted)) && Math.abs(block.millis() - nowMillis) <= CLOCKS_MILLIS;
     }
 }

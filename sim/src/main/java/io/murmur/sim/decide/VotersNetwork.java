@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Carries datagrams between voters. At first it loses and delays some of them, more in some runs than in others, and is cut in two
- * for a while. Then it is timely. What a liar sends always arrives soon: its lies work best so.
+ * The network of a {@link VotingRun}. Until it is timely it drops and delays datagrams, at rates that vary by seed, and
+ * is partitioned for a while. Datagrams from Byzantine voters always arrive quickly, which is the worst case.
  */
 final class VotersNetwork {
     private final Timeline time;
-    private final NetworkConditions rough;
+    private final NetworkConditions unstable;
     private final NetworkConditions cut;
     private final NetworkConditions timely;
     private final NetworkConditions fast;
@@ -26,16 +26,16 @@ final class VotersNetwork {
         this.sent = new int[size];
         this.timelyNanos = start.timelyNanos();
         long slowestNanos = start.slowestNanos(seed);
-        rough = NetworkConditions.calm(seed, new Latency.Uniform(Math.min(Timeline.MILLI, slowestNanos), slowestNanos))
+        unstable = NetworkConditions.calm(seed, new Latency.Uniform(Math.min(Timeline.MILLI, slowestNanos), slowestNanos))
                 .withLoss(start.loss(seed))
                 .withDuplication(0.02);
         fast = NetworkConditions.calm(seed, new Latency.Uniform(Timeline.MILLI, RoughStart.FAST_NANOS));
         timely = fast.withLoss(0.02);
-        cut = rough.with(RoughStart.sides(seed));
+        cut = unstable.with(RoughStart.sides(seed));
         cutOff = start.cut(seed);
     }
 
-    /** Adds the next voter: one, the twins of a liar, or nobody for a liar that is always silent. */
+    /** Adds the next voter's instances: one, two twins, or none for a voter that is always silent. */
     void add(List<SimulatedVoter> voter) {
         voters.add(voter);
     }
@@ -56,27 +56,27 @@ final class VotersNetwork {
         if (isTimely()) {
             return timely;
         }
-        return cutOff.holds(time.nowNanos()) ? cut : rough;
+        return cutOff.holds(time.nowNanos()) ? cut : unstable;
     }
 
-    /** Sends a datagram from one voter to another. It may be lost, or arrive twice. */
+    /** Sends a datagram, which may be lost or duplicated. */
     void send(Seat sender, int to, Consumer<SimulatedVoter> arrival) {
         NetworkConditions conditions = sender.isLiar() ? fast : now();
         int from = sender.voter();
-        long luck = conditions.luck(from, sent[from]++);
-        if (conditions.loses(luck, from, to)) {
+        long bits = conditions.luck(from, sent[from]++);
+        if (conditions.loses(bits, from, to)) {
             return;
         }
         Runnable arrives = () -> {
             for (SimulatedVoter voter : voters.get(to)) {
-                if (voter.seat().hears(sender)) {
+                if (voter.endpoint().hears(sender)) {
                     arrival.accept(voter);
                 }
             }
         };
-        time.after(conditions.latencyNanos(luck, from, to, false), arrives);
-        if (conditions.doubles(luck)) {
-            time.after(conditions.latencyNanos(luck, from, to, true), arrives);
+        time.after(conditions.latencyNanos(bits, from, to, false), arrives);
+        if (conditions.doubles(bits)) {
+            time.after(conditions.latencyNanos(bits, from, to, true), arrives);
         }
     }
 

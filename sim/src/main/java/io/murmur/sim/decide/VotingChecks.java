@@ -17,12 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What must hold of the honest voters, whatever the liars do. */
+/** Checks the safety invariants of the honest voters. */
 final class VotingChecks {
     private final VotedQuestion question;
-    private final CertificateCheck stranger;
+    private final CertificateCheck verifier;
     private final Hasher hasher;
-    private final Map<Turn, Signed> said = new HashMap<>();
+    private final Map<Turn, Signed> signed = new HashMap<>();
     private final Map<Integer, Vote> locks = new HashMap<>();
     private final Map<Integer, Hash> decided = new TreeMap<>();
     private final Map<Hash, Integer> blocks = new LinkedHashMap<>();
@@ -30,7 +30,7 @@ final class VotingChecks {
     private int rounds;
 
     /**
-     * What a voter may sign once.
+     * A slot in which an honest voter signs at most one message.
      *
      * @param phase null for a proposal
      */
@@ -38,14 +38,14 @@ final class VotingChecks {
 
     VotingChecks(VotedQuestion question, IdealSignatures signatures, Hasher hasher) {
         this.question = question;
-        this.stranger = new CertificateCheck(signatures::isBy, hasher);
+        this.verifier = new CertificateCheck(signatures::isBy, hasher);
         this.hasher = hasher;
     }
 
-    /** Takes what an honest voter says. */
+    /** Records a message that an honest voter sent. */
     void said(Signed message) {
         Turn turn = new Turn(message.voter(), message.round(), message instanceof Vote vote ? vote.phase() : null);
-        Signed before = said.putIfAbsent(turn, message);
+        Signed before = signed.putIfAbsent(turn, message);
         if (before != null && !before.equals(message)) {
             violations.add("voter " + turn.voter() + " contradicts itself in round " + turn.round());
         }
@@ -54,7 +54,9 @@ final class VotingChecks {
         }
     }
 
-    /** A precommit locks its voter. It may prevote another block only if a quorum prevoted that one in a later round. */
+    /**
+     * A precommit locks its voter. It may prevote another block only if a quorum prevoted that one in a later round.
+     */
     private void voted(Vote vote) {
         Vote lock = locks.get(vote.voter());
         boolean isLater = lock == null || vote.round() > lock.round();
@@ -69,7 +71,7 @@ final class VotingChecks {
         }
     }
 
-    /** Takes what an honest voter decides. After a crash it decides again. */
+    /** Records an honest voter's decision. A voter decides again after a crash. */
     void decided(int voter, Decision decision) {
         Block block = decision.block();
         Hash before = decided.putIfAbsent(voter, block.hash());
@@ -84,13 +86,13 @@ final class VotingChecks {
         rounds = Math.max(rounds, certificate.round() + 1);
         Certificate read = Certificate.read(certificate.encode(), hasher);
         CertificateCheck.Refusal refusal =
-                read == null ? CertificateCheck.Refusal.UNREADABLE : stranger.refusal(read, question.epoch());
+                read == null ? CertificateCheck.Refusal.UNREADABLE : verifier.refusal(read, question.epoch());
         if (refusal != null) {
             violations.add("the certificate of voter " + voter + " proves nothing: " + refusal);
         }
     }
 
-    /** Returns whether there is nothing more to see: so many voters have decided, or something is wrong. */
+    /** Returns whether the run can stop: all honest voters have decided, or an invariant is violated. */
     boolean isOver(int honest) {
         return decided.size() == honest || !violations.isEmpty();
     }

@@ -10,23 +10,22 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * What one run simulates.
+ * The input of one {@link VotingRun}.
  *
- * @param voters all of them, each with the same weight
- * @param groups those of them that lie
+ * @param voters the number of voters, including Byzantine ones
+ * @param groups the Byzantine voters
  * @param crashes the share of the voters that crash before the network is timely, 0..1
- * @param breaks what the honest voters do wrong; empty unless a run is to show what comes of it
- * @param seed of all luck
+ * @param breaks the rules that honest voters break; empty unless the run tests the checker
  */
 public record VotingPlan(
         int voters, List<Liars> groups, RoughStart network, double crashes, Set<BrokenRule> breaks, long seed) {
-    /** The share of voters that crash, unless a scenario names another one. */
+    /** The default share of voters that crash. */
     public static final double CRASHES_USUAL = 0.5;
 
-    /** The least time before the network is timely in which voters can crash and start again. */
+    /** The minimum time before the network is timely for voters to crash and restart. */
     public static final long CRASHING_NANOS = 3 * Timeline.SECOND;
 
-    /** Refuses what cannot be simulated. */
+    /** Rejects plans that cannot be simulated. */
     public VotingPlan {
         groups = List.copyOf(groups);
         breaks = Set.copyOf(breaks);
@@ -35,35 +34,39 @@ public record VotingPlan(
             throw new IllegalArgumentException(voters + " voters are not within 1 to " + VoterSet.MAX);
         }
         if (liars < 0 || liars >= voters) {
-            throw new IllegalArgumentException(liars + " liars leave no honest one of " + voters + " voters");
+            throw new IllegalArgumentException(liars + " Byzantine voters leave no honest one among " + voters);
         }
         if (crashes > 0 && network.timelyNanos() < CRASHING_NANOS) {
-            throw new IllegalArgumentException("voters crash before the network is timely, and need 3 s for that");
+            throw new IllegalArgumentException("crashes need at least 3 s before the network is timely");
         }
     }
 
-    /** Returns a plan in which all liars do the same, and the rest is up to the seed. */
+    /** Returns a plan in which all Byzantine voters behave alike, and the seed determines the rest. */
     public static VotingPlan of(int voters, int liars, Lies lies, long seed) {
         List<Liars> groups = List.of(new Liars(lies, liars, TimeSpan.ALWAYS));
         return new VotingPlan(voters, groups, RoughStart.USUAL, CRASHES_USUAL, Set.of(), seed);
     }
 
-    /** Returns what harms most: a third of the voters stops every decision by silence, and fewer must lie. */
+    /**
+     * Returns the most harmful behaviour: silence if the Byzantine voters can block a quorum, otherwise equivocation.
+     */
     public static Lies worst(int voters, int liars) {
         return isPromised(voters, liars) ? Lies.EQUIVOCATE : Lies.SILENT;
     }
 
-    /** Returns the same plan with other luck. */
+    /** Returns a copy with another seed. */
     public VotingPlan withSeed(long other) {
         return new VotingPlan(voters, groups, network, crashes, breaks, other);
     }
 
-    /** Returns the same plan with honest voters that follow all rules. */
+    /** Returns a copy without broken rules. */
     public VotingPlan withoutBrokenRules() {
         return new VotingPlan(voters, groups, network, crashes, Set.of(), seed);
     }
 
-    /** Returns whether whole agents can run this plan: it needs no liars, no broken rules and no more voters than agents allow. */
+    /**
+     * Returns whether whole agents can run this plan: no Byzantine voters, no broken rules, and not too many voters.
+     */
     public boolean suitsWholeAgents() {
         return groups.isEmpty() && breaks.isEmpty() && voters <= Epoch.VOTERS_MAX;
     }
@@ -104,7 +107,7 @@ public record VotingPlan(
                 seed);
     }
 
-    /** Returns the number of liars. */
+    /** Returns the number of Byzantine voters. */
     public int liars() {
         return groups.stream().mapToInt(Liars::count).sum();
     }
@@ -114,7 +117,7 @@ public record VotingPlan(
         return voters - liars();
     }
 
-    /** Returns whether the honest voters must decide, and only one block. */
+    /** Returns whether safety and liveness are guaranteed: fewer than a third of the voters are Byzantine. */
     public boolean isPromised() {
         return isPromised(voters, liars());
     }

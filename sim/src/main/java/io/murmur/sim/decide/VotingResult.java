@@ -3,14 +3,10 @@ package io.murmur.sim.decide;
 import java.util.List;
 
 /**
- * What came of a run.
+ * The result of a {@link VotingRun}.
  *
- * @param deciders honest voters that decided
- * @param rounds that the decision took; 0 if there is none
- * @param seconds of virtual time until all honest voters had decided, or until the end
- * @param datagrams that an honest voter sent, on average
- * @param violations of what must hold, whatever liars do
- * @param wallSeconds that the run took
+ * @param deciders the number of honest voters that decided
+ * @param seconds the virtual time until all honest voters had decided, or until the run ended
  */
 public record VotingResult(
         VotingPlan plan,
@@ -21,18 +17,16 @@ public record VotingResult(
         List<String> violations,
         double wallSeconds)
         implements RunResult {
-    /** Returns whether all honest voters decided, and nothing is wrong with it. */
+    /** Returns whether all honest voters decided without violating an invariant. */
     public boolean isDecided() {
         return deciders == plan.honest() && violations.isEmpty();
     }
 
-    /** Returns whether the voters kept what they promise. */
     @Override
     public boolean isPassed() {
         return violations.isEmpty() && (isDecided() || !plan.isPromised());
     }
 
-    /** Returns why there is a decision, or why there is none. */
     @Override
     public String why() {
         String happened = violations.isEmpty()

@@ -10,22 +10,24 @@ import java.util.SplittableRandom;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-/** One decision: voters, liars and a network that is bad at first. The same plan gives the same run. */
+/** One deterministic run of the agreement on one block, with Byzantine voters and an initially unstable network. */
 public final class VotingRun {
-    /** How long the network is timely before the run is given up. Honest voters that can decide do so in a few rounds. */
+    /** The timeout once the network is timely. Honest voters that can decide do so within a few rounds. */
     private static final long TIMELY_FOR_NANOS = 60 * Timeline.SECOND;
 
-    private static final double LYING = 0.3;
+    private static final double CONFLICT_RATE = 0.3;
 
     private final VotingPlan plan;
     private final Timeline time = new Timeline();
     private final VotersNetwork network;
-    private final Surroundings around;
+    private final Surroundings context;
     private final VotingChecks checks;
     private final SplittableRandom random;
 
-    /** In half of the runs liars only live two lives. In the others they also sign whatever they like. */
-    private final double lying;
+    /**
+     * 0 in half of the runs, where twins only follow the protocol. In the others they also sign conflicting messages.
+     */
+    private final double conflictRate;
 
     private final List<Block> known = new ArrayList<>();
 
@@ -35,13 +37,13 @@ public final class VotingRun {
         this.network = new VotersNetwork(time, plan.voters(), plan.network(), plan.seed());
         VotedQuestion question = new VotedQuestion(plan, weights, hasher);
         IdealSignatures signatures = new IdealSignatures(hasher);
-        this.around = new Surroundings(plan, question, signatures, network, time);
+        this.context = new Surroundings(plan, question, signatures, network, time);
         this.checks = new VotingChecks(question, signatures, hasher);
         this.random = new SplittableRandom(plan.seed());
-        this.lying = random.nextBoolean() ? LYING : 0;
+        this.conflictRate = random.nextBoolean() ? CONFLICT_RATE : 0;
     }
 
-    /** Simulates a decision until all honest voters have made it, something is wrong, or the time is up. */
+    /** Simulates until all honest voters have decided, an invariant is violated, or the run times out. */
     public static VotingResult of(VotingPlan plan) {
         return new VotingRun(plan, _ -> 1).play();
     }
@@ -80,47 +82,47 @@ public final class VotingRun {
         voter.forEach(SimulatedVoter::plan);
     }
 
-    private SimulatedVoter honest(Seat seat) {
-        return voter(seat, new SimulatedVoter.Voice() {
+    private SimulatedVoter honest(Seat endpoint) {
+        return voter(endpoint, new SimulatedVoter.Voice() {
             @Override
             public void say(Signed message) {
                 checks.said(message);
-                List<Signed> told = List.of(message);
+                List<Signed> outgoing = List.of(message);
                 for (int other = 0; other < network.size(); other++) {
-                    if (other != seat.voter()) {
-                        network.send(seat, other, voter -> voter.hear(seat, told));
+                    if (other != endpoint.voter()) {
+                        network.send(endpoint, other, voter -> voter.hear(endpoint, outgoing));
                     }
                 }
             }
 
             @Override
             public void decided(Decision decision) {
-                checks.decided(seat.voter(), decision);
+                checks.decided(endpoint.voter(), decision);
             }
         });
     }
 
-    /** Makes a liar: two voters for one with two lives, and none for one that nobody ever hears of. */
+    /** Creates a Byzantine voter's instances: two if it equivocates, and none if it is always silent. */
     private List<SimulatedVoter> liar(int number, Liars group) {
-        Seat seat = Seat.liar(number);
+        Seat endpoint = Seat.liar(number);
         return switch (group.lies()) {
             case EQUIVOCATE ->
                 IntStream.range(0, 2)
                         .mapToObj(half -> Seat.twin(number, half))
-                        .map(twin -> voter(twin, new TwinVoice(twin, lying, known, around, random.split())))
+                        .map(twin -> voter(twin, new TwinVoice(twin, conflictRate, known, context, random.split())))
                         .toList();
-            case SILENT -> group.when().equals(TimeSpan.ALWAYS) ? List.of() : liar(seat, group, (_, _) -> List.of());
-            case HIDE -> liar(seat, group, new Hiding(number, random.nextLong()));
-            case FORGE -> liar(seat, group, new Forging(number, around, random.split()));
-            case REPLAY -> liar(seat, group, new Replaying(random.split()));
+            case SILENT -> group.when().equals(TimeSpan.ALWAYS) ? List.of() : liar(endpoint, group, (_, _) -> List.of());
+            case HIDE -> liar(endpoint, group, new Deceit.Hiding(number, random.nextLong()));
+            case FORGE -> liar(endpoint, group, new Deceit.Forging(number, context, random.split()));
+            case REPLAY -> liar(endpoint, group, new Deceit.Replaying(random.split()));
         };
     }
 
-    private List<SimulatedVoter> liar(Seat seat, Liars group, Deceit deceit) {
-        return List.of(voter(seat, new LiarVoice(seat, group, deceit, around)));
+    private List<SimulatedVoter> liar(Seat endpoint, Liars group, Deceit tampering) {
+        return List.of(voter(endpoint, new LiarVoice(endpoint, group, tampering, context)));
     }
 
-    private SimulatedVoter voter(Seat seat, SimulatedVoter.Voice voice) {
-        return new SimulatedVoter(seat, around, voice, random.split());
+    private SimulatedVoter voter(Seat endpoint, SimulatedVoter.Voice behaviour) {
+        return new SimulatedVoter(endpoint, context, behaviour, random.split());
     }
 }

@@ -1,9 +1,11 @@
 /**
- * Two simulations of voters, both in virtual time.
+ * Two simulations of voting in virtual time.
  *
- * <p>{@link io.murmur.sim.decide.DecisionsRun} runs whole agents with the product's {@code Decisions}: many questions, under the
- * faults that operators meet. {@link io.murmur.sim.decide.VotingRun} runs only the agreement on one block, because its liars and
- * broken rules need access to single votes.
+ * <p>{@link io.murmur.sim.decide.DecisionsRun} runs whole agents with the production {@code Decisions}: many questions,
+ * under operational faults. Read {@code DecisionsPlan}, {@code DecisionsSwarm} and the two checkers next.
+ *
+ * <p>{@link io.murmur.sim.decide.VotingRun} runs only the agreement on one block, because Byzantine voters and broken
+ * rules need access to individual votes. Read {@code VotingPlan} and {@code SimulatedVoter} next.
  */
 @NullMarked
 package io.murmur.sim.decide;

@@ -18,11 +18,10 @@ import java.util.stream.Collectors;
 public record DecisionsReport(List<DecisionsResult> results, LongFunction<String> replay) {
     private static final int SEEDS_SHOWN_MAX = 20;
 
-    /** Prints the report. */
     public void print(PrintWriter out) {
         DecisionsResult first = results.getFirst();
         out.printf(
-                "Whole agents: %,d with a vote at first, %,d without. Signatures are ideal: a hash in place of Ed25519.%n",
+                "Whole agents: %,d with a vote at first, %,d without. Signatures are ideal: a hash instead of Ed25519.%n",
                 first.plan().voters(), first.plan().observers());
         List<DecisionsResult> failed =
                 results.stream().filter(result -> !result.isPassed()).toList();
@@ -30,14 +29,14 @@ public record DecisionsReport(List<DecisionsResult> results, LongFunction<String
             printTroubles(out, first);
             out.printf(
                     Locale.ROOT,
-                    "took         %.2f s of virtual time, %,.0f datagrams of an agent%n",
+                    "took         %.2f s of virtual time, %,.0f datagrams per agent%n",
                     first.seconds(),
                     first.datagrams());
         } else {
             out.printf("passed       %,d of %,d runs%n", results.size() - failed.size(), results.size());
         }
         out.printf(
-                "questions    %,d asked, %,d refused; %,d results in %,d blocks%n",
+                "questions    %,d asked, %,d rejected; %,d results in %,d blocks%n",
                 sum(DecisionsResult::questions),
                 sum(DecisionsResult::refused),
                 sum(DecisionsResult::results),

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells people and programs what came of one run or several. */
+/** Prints the results of runs of the agreement alone. */
 public final class VotingReport {
 
     private final List<VotingResult> results;
@@ -17,9 +17,9 @@ public final class VotingReport {
     private final @Nullable String scenario;
 
     /**
-     * Makes the report of at least one run.
+     * Creates the report of at least one run.
      *
-     * @param scenario the name or the file of the scenario that was run; null if options alone said what happens
+     * @param scenario the scenario's name or file; null if options defined the run
      */
     public VotingReport(List<VotingResult> results, @Nullable String scenario) {
         this.results = List.copyOf(results);
@@ -31,11 +31,10 @@ public final class VotingReport {
         return results.stream().filter(VotingResult::isDecided).count();
     }
 
-    /** Prints the report. */
     public void print(PrintWriter out) {
         out.printf(
-                "The agreement on one block: %,d voters, %s. Signatures are ideal: a hash in place of Ed25519.%n",
-                plan.voters(), plan.liars() == 0 ? "all honest" : "%,d lie (%s)".formatted(plan.liars(), lies(plan)));
+                "The agreement on one block: %,d voters, %s. Signatures are ideal: a hash instead of Ed25519.%n",
+                plan.voters(), plan.liars() == 0 ? "all honest" : "%,d Byzantine (%s)".formatted(plan.liars(), lies(plan)));
         if (!plan.breaks().isEmpty()) {
             out.printf("broken       rules of honest voters: %s%n", String.join(", ", breaks(plan)));
         }
@@ -68,7 +67,7 @@ public final class VotingReport {
                             }
                             printReplay(out, command(failed.plan()));
                         },
-                        () -> out.println("invariants   held: never two blocks, no honest voter contradicts itself,"
+                        () -> out.println("invariants   held: never two blocks, no honest voter equivocates,"
                                 + " every certificate verifies"));
         out.flush();
     }
@@ -77,7 +76,7 @@ public final class VotingReport {
         out.printf("%-12s %s%n", result.isDecided() ? "decided" : "not decided", result.why());
         out.printf(
                 Locale.ROOT,
-                "took         %d rounds, %.2f s of virtual time, %,.0f datagrams of a voter%n",
+                "took         %d rounds, %.2f s of virtual time, %,.0f datagrams per voter%n",
                 result.rounds(),
                 result.seconds(),
                 result.datagrams());

@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a scenario for whole agents that decide: its questions, faults and troubles. */
+/** Reads a voting scenario for whole agents: its questions, faults and troubles. */
 public final class DecisionsScenarioReader {
-    /** The scenarios that come with the simulator. */
+    /** The built-in scenarios. */
     public static final List<String> READY = List.of(
             "mixed-troubles",
             "mixed-troubles-in-a-tree",
@@ -57,10 +57,10 @@ public final class DecisionsScenarioReader {
     }
 
     /**
-     * Reads the ready scenario with a name, or else a file.
+     * Reads the built-in scenario with this name, or else a file.
      *
-     * @param agents how many vote at first; null for the scenario's number
-     * @return null if the scenario has none of the keys of this reader, and so is for {@link VotingScenarioReader}
+     * @param agents overrides the scenario's number of initial voters, unless null
+     * @return null if the scenario has none of this reader's keys, and so is for {@link VotingScenarioReader}
      */
     public static @Nullable DecisionsPlan read(String nameOrFile, @Nullable Integer agents) {
         ScenarioText found = VotingScenarioReader.find(nameOrFile);
@@ -74,8 +74,8 @@ public final class DecisionsScenarioReader {
         }
         try {
             return plan(root, agents);
-        } catch (IllegalArgumentException impossible) {
-            throw new ScenarioException(file + ": expected something possible: " + impossible.getMessage(), impossible);
+        } catch (IllegalArgumentException invalid) {
+            throw new ScenarioException(file + ": invalid scenario: " + invalid.getMessage(), invalid);
         }
     }
 
@@ -113,14 +113,14 @@ public final class DecisionsScenarioReader {
         return (int) root.whole("groupMax", 0, 8, GROUP_MAX);
     }
 
-    /** Returns the words for {@link #troubles}. */
+    /** Returns the valid arguments of {@link #troubles}. */
     public static List<String> troubleWords() {
         return Stream.concat(
                         Stream.of("all"), Arrays.stream(TroubleKind.values()).map(TroubleKind::word))
                 .toList();
     }
 
-    /** Returns the troubles that some of the {@link #troubleWords} name. */
+    /** Returns the troubles that the given {@link #troubleWords} select. */
     public static Set<TroubleKind> troubles(List<String> words) {
         Set<TroubleKind> troubles = EnumSet.allOf(TroubleKind.class);
         troubles.removeIf(kind -> !words.contains("all") && !words.contains(kind.word()));
@@ -204,7 +204,7 @@ public final class DecisionsScenarioReader {
                 .toList();
     }
 
-    /** A fork of present voters is more than a third of liars, about which nothing is promised. */
+    /** A fork of current voters means more than a third are Byzantine, which is outside the fault model. */
     private static void requireReplacedForks(List<DecisionsFault> faults) {
         for (DecisionsFault fault : faults) {
             if (fault instanceof DecisionsFault.Fork fork

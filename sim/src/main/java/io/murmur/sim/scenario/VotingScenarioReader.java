@@ -17,26 +17,26 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what happens to voters from YAML, as strictly as {@link ScenarioReader} reads what happens to a swarm. */
+/** Reads a YAML scenario for the agreement alone, as strictly as {@link ScenarioReader}. */
 public final class VotingScenarioReader {
-    /** The scenarios that come with the simulator and keep every promise. */
+    /** The built-in scenarios in which all invariants hold. */
     public static final List<String> READY =
             List.of("worst-bearable-liars", "all-kinds-of-liars", "silent-for-a-while", "a-third-lies");
 
-    /** Those in which honest voters break a rule, and the checks find what comes of it. */
+    /** The built-in scenarios in which honest voters break a rule, and the checker reports a violation. */
     public static final List<String> BROKEN =
             List.of("forgotten-locks", "forgotten-votes", "low-quorum", "unchecked-signatures");
 
-    private static final int AGENTS_USUAL = 10;
+    private static final int AGENTS_DEFAULT = 10;
     private static final Duration LONGEST = Duration.ofMinutes(10);
     private static final Duration SLOWEST = Duration.ofMinutes(1);
 
     private VotingScenarioReader() {}
 
     /**
-     * Reads the ready scenario with a name, or else a file.
+     * Reads the built-in scenario with this name, or else a file.
      *
-     * @param agents how many there are; null for the scenario's number
+     * @param agents overrides the scenario's number of voters, unless null
      */
     public static VotingPlan read(String nameOrFile, @Nullable Integer agents) {
         ScenarioText found = find(nameOrFile);
@@ -51,14 +51,13 @@ public final class VotingScenarioReader {
         return ScenarioText.find("/scenarios/decide/", nameOrFile, ready);
     }
 
-    /** Reads a text. */
     static VotingPlan parse(String file, String text, @Nullable Integer agents) {
         Section root = Section.of(YamlNode.parse(file, text));
         if (root.isEmpty()) {
             throw root.place().expected("at least one key, such as liars; the file is empty");
         }
         try {
-            int written = (int) root.whole("agents", AGENTS_USUAL, 1, VoterSet.MAX);
+            int written = (int) root.whole("agents", AGENTS_DEFAULT, 1, VoterSet.MAX);
             int voters = agents == null ? written : agents;
             List<Liars> liars = root.sections("liars").stream()
                     .map(section -> liars(section, voters))
@@ -76,8 +75,8 @@ public final class VotingScenarioReader {
                 requireEffect(rule, plan);
             }
             return plan;
-        } catch (IllegalArgumentException impossible) {
-            throw new ScenarioException(file + ": expected something possible: " + impossible.getMessage(), impossible);
+        } catch (IllegalArgumentException invalid) {
+            throw new ScenarioException(file + ": invalid scenario: " + invalid.getMessage(), invalid);
         }
     }
 
@@ -104,7 +103,7 @@ public final class VotingScenarioReader {
                 .multiply(BigDecimal.valueOf(voters))
                 .intValue();
         if (count == 0) {
-            throw section.place().expected("a larger share: this one is nobody among " + voters + " agents");
+            throw section.place().expected("a larger share: this one selects none of " + voters + " agents");
         }
         return count;
     }
@@ -131,16 +130,18 @@ public final class VotingScenarioReader {
         return new TimeSpan(from, section.nanos("to", Long.MAX_VALUE, LONGEST));
     }
 
-    /** Refuses a broken rule that nothing puts to the test. Such a run would seem to show that the rule is needless. */
+    /**
+     * Rejects a broken rule that the scenario cannot exercise. Such a run would suggest that the rule is unnecessary.
+     */
     private static void requireEffect(BrokenRule rule, VotingPlan plan) {
         String missing = switch (rule) {
             case FORGETS_LOCK, FORGETS_VOTES -> plan.crashes() > 0 ? "" : "a voter crashes";
             case LOW_QUORUM -> plan.voters() > 1 ? "" : "there is a second voter";
             case SKIPS_SIGNATURES ->
-                plan.groups().stream().anyMatch(group -> group.lies() == Lies.FORGE) ? "" : "a liar forges";
+                plan.groups().stream().anyMatch(group -> group.lies() == Lies.FORGE) ? "" : "a Byzantine voter forges";
         };
         if (!missing.isEmpty()) {
-            throw new IllegalArgumentException(word(rule) + " only shows where " + missing);
+            throw new IllegalArgumentException(word(rule) + " has no effect unless " + missing);
         }
     }
 

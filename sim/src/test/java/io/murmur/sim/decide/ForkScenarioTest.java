@@ -74,11 +74,11 @@ class ForkScenarioTest {
             question = new VotedQuestion(plan, _ -> 1, hasher);
             checks = new VotingChecks(question, signatures, hasher);
             VotersNetwork network = new VotersNetwork(time, VOTERS, timely, seed);
-            Surroundings around = new Surroundings(plan, question, signatures, network, time);
+            Surroundings context = new Surroundings(plan, question, signatures, network, time);
             // the same seed for all, so that their clocks agree
             honest = IntStream.range(0, HONEST)
                     .mapToObj(voter ->
-                            new SimulatedVoter(Seat.honest(voter), around, recorder(voter), new SplittableRandom(seed)))
+                            new SimulatedVoter(Seat.honest(voter), context, recorder(voter), new SplittableRandom(seed)))
                     .toList();
         }
 

@@ -32,7 +32,7 @@ class OneResultCheckerTest {
     }
 
     @Test
-    void agentsMayLearnTheSameInAnyOrder() {
+    void acceptsTheSameResultsInAnyOrder() {
         checker.record("v0", result(1), 3);
         checker.record("v1", result(1), 3);
         checker.record("v0", block(1, 4, 0, Hash.ZERO));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whole agents under the troubles that operators meet: each question gets exactly one result. */
+/** Each question gets exactly one result among whole agents under operational faults. */
 class DecisionsScenariosScenarioTest {
     private static final int CAMPAIGN_RUNS = Integer.getInteger("decisions.runs", 10_000);
 
@@ -102,7 +102,7 @@ class DecisionsScenariosScenarioTest {
         assertAllPass("mixed-troubles-in-a-tree", CAMPAIGN_RUNS / 100);
     }
 
-    /** No protocol survives this, so it shows that the checker sees a second result. */
+    /** No protocol survives this, so it shows that the checker detects a second result. */
     @Test
     void aSecondResultIsFoundIfAllAgentsLoseTheFirst() {
         DecisionsResult result = run("""
@@ -123,9 +123,9 @@ class DecisionsScenariosScenarioTest {
             {troubles: all, blocksKept: 2}                                   | at least 5 blocks
             {questions: [{}], liars: []}                                     | liars: expected one of
             """)
-    void aMistakeInAScenarioIsRefused(String scenario, String message) {
-        String said = String.valueOf(
+    void rejectsAnInvalidScenario(String scenario, String message) {
+        String error = String.valueOf(
                 assertThrows(ScenarioException.class, () -> run(scenario)).getMessage());
-        assertTrue(said.startsWith("mine.yaml:") && said.contains(message), said);
+        assertTrue(error.startsWith("mine.yaml:") && error.contains(message), error);
     }
 }

@@ -20,7 +20,7 @@ class VotingScenarioReaderTest {
     private static final long SECOND = 1_000_000_000;
 
     @Test
-    void readsWhatHappens() {
+    void readsEveryKey() {
         VotingPlan plan = VotingScenarioReader.parse("test.yaml", """
                 agents: 20
                 seed: 7
@@ -44,9 +44,9 @@ class VotingScenarioReaderTest {
                 plan);
     }
 
-    /** So a scenario can begin as a command, and shows the same until more is said. */
+    /** A scenario can therefore start as the equivalent of a command line. */
     @Test
-    void whatIsLeftOutIsAsWithoutAScenario() {
+    void omittedKeysHaveTheCommandLineDefaults() {
         assertEquals(
                 VotingPlan.of(10, 3, Lies.EQUIVOCATE, 1),
                 VotingScenarioReader.parse("test.yaml", "liars: [{kind: equivocate, share: 0.3}]", 10));
@@ -70,27 +70,27 @@ class VotingScenarioReaderTest {
                 "liars: [{count: 3}] | liars[0]: expected a kind | equivocate, silent, hide, forge, replay",
                 "liars: [{kind: slient}] | liars[0].kind: expected one of equivocate | did you mean silent?",
                 "liars: [{kind: hide, count: 1, share: 0.1}] | liars[0]: expected either count or share | share",
-                "liars: [{kind: hide, share: 0.01}] | liars[0]: expected a larger share | nobody among 10 agents",
+                "liars: [{kind: hide, share: 0.01}] | liars[0]: expected a larger share | selects none of 10 agents",
                 "liars: [{kind: equivocate, from: 1s}] | liars[0].from: expected one of kind, count, share | share",
-                "liars: [{kind: hide, from: 2s, to: 1s}] | expected something possible | ends when it begins, or before",
-                "liars: [{kind: hide, count: 10}] | expected something possible | leave no honest one",
+                "liars: [{kind: hide, from: 2s, to: 1s}] | invalid scenario | must end after it starts",
+                "liars: [{kind: hide, count: 10}] | invalid scenario | leave no honest one",
                 "network: {latency: 400} | network.latency: expected a time such as 400ms | not \"400\"",
                 "network: {timely: 11m} | network.timely: expected a time | at most 600s",
-                "network: {cut: {to: 11s}} | expected something possible | cut when it should be timely",
-                "{crashes: 0.1, network: {timely: 1s}} | expected something possible | need 3 s for that",
+                "network: {cut: {to: 11s}} | invalid scenario | must end before the network is timely",
+                "{crashes: 0.1, network: {timely: 1s}} | invalid scenario | need at least 3 s",
                 "breaks: forgets-lock | breaks: expected a list | list",
                 "breaks: [forgets-locks] | breaks[0]: expected one of forgets-lock | did you mean forgets-lock?",
-                "{crashes: 0, breaks: [forgets-votes]} | expected something possible | only shows where a voter crashes",
-                "breaks: [skips-signatures] | expected something possible | only shows where a liar forges",
+                "{crashes: 0, breaks: [forgets-votes]} | invalid scenario | has no effect unless a voter crashes",
+                "breaks: [skips-signatures] | invalid scenario | has no effect unless a Byzantine voter forges",
             })
-    void saysWhereAndWhatWasExpected(String text, String begin, String end) {
+    void errorsNameThePositionAndTheExpectedValue(String text, String begin, String end) {
         String message = String.valueOf(
                 assertThrows(ScenarioException.class, () -> VotingScenarioReader.parse("test.yaml", text, null)));
         assertTrue(message.contains(begin) && message.contains(end), message);
     }
 
     @Test
-    void namesTheReadyOnesIfThereIsNone() {
+    void anUnknownNameListsTheBuiltInScenarios() {
         String message = String.valueOf(
                 assertThrows(ScenarioException.class, () -> VotingScenarioReader.read("low-quorums", null)));
         assertTrue(message.contains("a-third-lies") && message.contains("low-quorum"), message);

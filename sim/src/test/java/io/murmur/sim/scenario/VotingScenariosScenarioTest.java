@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The scenarios of voters that ship. */
+/** Runs the built-in scenarios of the agreement. */
 class VotingScenariosScenarioTest {
     private static final int SEEDS = 5;
     private static final int CAMPAIGN_SEEDS = 20 * Integer.getInteger("campaign.seeds", 20);
@@ -47,14 +47,14 @@ class VotingScenariosScenarioTest {
 
     @ParameterizedTest
     @MethodSource("ready")
-    void promisesAreKept(String name) {
+    void guaranteesHold(String name) {
         assertAllPass(VotingScenarioReader.read(name, null), SEEDS);
     }
 
     @Tag("campaign")
     @ParameterizedTest
     @MethodSource("ready")
-    void promisesAreKeptForManySeeds(String name) {
+    void guaranteesHoldForManySeeds(String name) {
         assertAllPass(VotingScenarioReader.read(name, null), CAMPAIGN_SEEDS);
     }
 
@@ -66,7 +66,7 @@ class VotingScenariosScenarioTest {
     }
 
     @Test
-    void nobodyDecidesWhileAThirdIsSilent() {
+    void noVoterDecidesWhileAThirdIsSilent() {
         VotingResult result = VotingRun.of(VotingScenarioReader.read("a-third-lies", null));
         assertEquals(0, result.deciders(), result::why);
         assertTrue(result.isPassed() && result.why().contains("nobody can promise"), result::why);
@@ -74,11 +74,11 @@ class VotingScenariosScenarioTest {
 
     @ParameterizedTest
     @EnumSource(Lies.class)
-    void noLieOfLessThanAThirdStopsADecision(Lies lies) {
+    void noByzantineBehaviourBelowAThirdPreventsADecision(Lies lies) {
         assertAllPass(VotingPlan.of(10, 3, lies, 1), SEEDS);
     }
 
-    /** The same run without the broken rule keeps every promise, so nothing else is to blame. */
+    /** The same run passes without the broken rule, so the rule is the only cause. */
     @ParameterizedTest
     @CsvSource({
         "forgotten-locks, is locked on a block",
@@ -86,7 +86,7 @@ class VotingScenariosScenarioTest {
         "low-quorum, NO_QUORUM",
         "unchecked-signatures, FORGED_SIGNATURE"
     })
-    void whatComesOfABrokenRuleIsFound(String name, String violation) {
+    void theCheckerDetectsEachBrokenRule(String name, String violation) {
         VotingPlan broken = VotingScenarioReader.read(name, null);
         VotingResult result = VotingRun.of(broken);
         assertFalse(result.isPassed(), result::why);

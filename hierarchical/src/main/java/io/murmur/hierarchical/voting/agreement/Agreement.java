@@ -11,23 +11,24 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One voter's part in agreeing on the block of one height.
+ * One voter's consensus state machine for one height.
  *
- * <p>The rules are those of Tendermint (Buchman, Kwon and Milosevic 2018, algorithm 1). In each round one voter proposes a
- * block, all prevote, and all that saw a quorum of prevotes precommit. A quorum of precommits in one round decides. A voter
- * that precommitted a block is locked on it: it prevotes another one only if a quorum prevoted that one in a later round. Two
- * quorums share more than a third of the weight, so an honest voter is in both, and no two blocks are decided.
+ * <p>It implements Tendermint (Buchman, Kwon and Milosevic 2018, algorithm 1). In each round one voter proposes a
+ * block, all voters prevote, and those that see a quorum of prevotes precommit. A quorum of precommits in one round
+ * decides. A voter that precommits a block is locked on it, and prevotes another only after a quorum has prevoted that
+ * one in a later round. Any two quorums overlap in more than a third of the weight, and so in an honest voter, which
+ * rules out two decisions.
  *
- * <p>It decides once less than a third of the weight lies, and once messages arrive. The host asks for lost ones by
- * {@link Exchange}.
+ * <p>Liveness needs Byzantine voters to have less than a third of the weight, and eventual delivery, which the host
+ * provides through {@link Exchange}.
  */
 public final class Agreement {
-    /** The last round. It takes decades to get there. */
+    /** The highest round. With growing timeouts it takes decades to reach. */
     static final int ROUND_MAX = 0xFFFF;
 
-    private static final long SAVE_AGAIN_NANOS = 50_000_000;
+    private static final long SAVE_RETRY_NANOS = 50_000_000;
 
-    /** Rounds whose votes are kept, and those that proved a valid block. Longer ago nothing else matters. */
+    /** How many past rounds retain their votes. Older ones are retained only if they prove a valid block. */
     private static final int ROUNDS_KEPT = 32;
 
     private final VoterSet voters;
@@ -38,27 +39,23 @@ public final class Agreement {
     private final TreeMap<Integer, Round> rounds = new TreeMap<>();
     private final int[] latestRounds;
     private VoterState state;
-    private boolean heardOfLater;
+    private boolean hasLaterRound;
 
-    /** What this voter signed, but could not keep yet. Until it can, the voter signs nothing else in the round. */
+    /** A message that could not be persisted. Until it is, the voter signs nothing else in this round. */
     private @Nullable Unsaved unsaved;
 
     private boolean isRetryScheduled;
     private @Nullable Decision decision;
 
-    /**
-     * A message that waits for the disk.
-     *
-     * @param next the state of the voter once the message is sent
-     */
+    /** A signed message, and the state to persist before it is sent. */
     private record Unsaved(Signed message, VoterState next) {}
 
     /**
-     * Makes the part of a voter.
+     * Creates the state machine of one voter.
      *
-     * @param self its number
-     * @param seed of the epoch; it says who proposes when
-     * @param state what the voter last kept at this height, or {@link VoterState#at}
+     * @param self the voter's index
+     * @param seed the epoch's seed, which determines the order of proposers
+     * @param state the state last persisted at this height, or {@link VoterState#at}
      */
     public Agreement(
             VoterSet voters, int self, Hash seed, VoterState state, AgreementSettings settings, AgreementHost host) {
@@ -72,7 +69,7 @@ public final class Agreement {
         Arrays.fill(latestRounds, -1);
     }
 
-    /** Begins, or goes on where the voter was before a restart. What it signed then is sent again. */
+    /** Starts, or resumes after a restart by resending the messages signed in the current round. */
     public void start() {
         ValidBlock valid = state.valid();
         if (valid != null) {
@@ -87,47 +84,47 @@ public final class Agreement {
         if (state.step() == Step.PROPOSE) {
             host.schedule(settings.nanos(Step.PROPOSE, state.round()), Step.PROPOSE, state.round());
         }
-        settle();
+        applyRules();
     }
 
-    /** Takes a message whose signature was checked. */
+    /** Handles a message. The caller has verified its signature. */
     public void receive(Signed message) {
         if (decision == null && isPossible(message)) {
             count(message);
-            settle();
+            applyRules();
         }
     }
 
-    /** Looks again at what it could not judge before, since ballots or questions have come. */
-    public void reconsider() {
-        settle();
+    /** Evaluates pending proposals again after ballots or questions have arrived. */
+    public void reevaluate() {
+        applyRules();
     }
 
-    /** Sends again what this voter signed in the present round. */
+    /** Resends the messages that this voter signed in the current round. */
     public void resend() {
         state.signed().forEach(host::send);
     }
 
-    /** Tries again to keep what this voter signed. */
+    /** Retries a failed write. */
     public void retry() {
         isRetryScheduled = false;
-        settle();
+        applyRules();
     }
 
-    /** Takes the end of a time that was scheduled. Nothing happens if the voter has gone on meanwhile. */
+    /** Handles a timeout. Ignores it if the voter has left that step or round. */
     public void expire(Step step, int round) {
         if (decision != null || round != state.round()) {
             return;
         }
         if (step == Step.PRECOMMIT) {
-            begin(round + 1);
+            startRound(round + 1);
         } else if (step == state.step() && unsaved == null) {
             vote(state, step == Step.PROPOSE ? Phase.PREVOTE : Phase.PRECOMMIT, BlockChoice.NIL);
         }
-        settle();
+        applyRules();
     }
 
-    /** Returns whether this very message is known, so that its signature need not be checked again. */
+    /** Returns whether exactly this message is known, so that its signature need not be verified again. */
     public boolean knows(Signed message) {
         Round round = rounds.get(message.round());
         return round != null
@@ -138,20 +135,20 @@ public final class Agreement {
                 };
     }
 
-    /** Returns another message of the same kind that the same voter signed for the same round; null if none is here. */
+    /** Returns a known message that proves an equivocation together with this one, or null. */
     public @Nullable Signed contradicted(Signed message) {
         Round round = rounds.get(message.round());
         return round == null
                 ? null
                 : switch (message) {
-                    case Proposal proposal -> round.otherThan(proposal);
-                    case Vote vote -> round.votes(vote.phase()).otherThan(vote);
+                    case Proposal proposal -> round.conflicting(proposal);
+                    case Vote vote -> round.votes(vote.phase()).conflicting(vote);
                 };
     }
 
     /**
-     * Returns whether nothing speaks for a block at this height: the last round chose none, and nobody has said anything in the
-     * present one. A voter that has nothing to propose may then wait for a message, and let no time pass in this round.
+     * Returns whether there is no lock, no valid block, and no message of the current or a later round. A voter with
+     * nothing to propose may then suspend its timeouts until a message arrives.
      */
     public boolean isQuiet() {
         Round round = rounds.get(state.round());
@@ -164,27 +161,27 @@ public final class Agreement {
                 && (round == null || round.isSilent());
     }
 
-    /** Goes on after a rest, in which the timer of the round did not count. */
+    /** Restarts the propose timeout after a suspension. */
     public void wake() {
         host.schedule(settings.nanos(Step.PROPOSE, state.round()), Step.PROPOSE, state.round());
     }
 
-    /** Returns what the voter must remember. */
+    /** Returns the state that must survive a restart. */
     public VoterState state() {
         return state;
     }
 
-    /** Returns the decision; null as long as there is none. */
+    /** Returns the decision; null while undecided. */
     public @Nullable Decision decision() {
         return decision;
     }
 
-    /** Returns the number of the voter that proposes in a round. */
+    /** Returns the index of a round's proposer. */
     public int proposer(int round) {
         return proposers[round % proposers.length];
     }
 
-    /** Returns what is known of a round; null if nothing is. */
+    /** Returns the messages of a round; null if there are none. */
     @Nullable
     Round round(int number) {
         return rounds.get(number);
@@ -210,15 +207,15 @@ public final class Agreement {
         int number = message.round();
         if (number > latestRounds[message.voter()]) {
             latestRounds[message.voter()] = number;
-            heardOfLater |= number > state.round();
+            hasLaterRound |= number > state.round();
         }
         if (number > state.round() + 1 || isForgotten(number)) {
-            return; // a liar could fill the memory with such rounds; what matters of them is asked for again
+            return; // a Byzantine voter could exhaust memory with such rounds; needed messages are requested again
         }
         Round round = rounds.computeIfAbsent(number, _ -> new Round(voters));
         switch (message) {
-            case Proposal proposal when host.isSound(proposal.block()) -> round.add(proposal);
-            case Proposal _ -> round.isSpoilt = true;
+            case Proposal proposal when host.isWellFormed(proposal.block()) -> round.add(proposal);
+            case Proposal _ -> round.hasInvalidProposal = true;
             case Vote vote -> round.votes(vote.phase()).add(vote);
         }
     }
@@ -226,23 +223,23 @@ public final class Agreement {
     private boolean isForgotten(int round) {
         return round < state.round() - ROUNDS_KEPT
                 && !rounds.containsKey(round)
-                && now().proposals().stream().noneMatch(proposal -> proposal.validRound() == round);
+                && currentRound().proposals().stream().noneMatch(proposal -> proposal.validRound() == round);
     }
 
-    /** Applies the rules until none of them applies. */
-    private void settle() {
+    /** Applies the rules until none matches. */
+    private void applyRules() {
         boolean changed = true;
         while (decision == null && changed) {
             changed = decide()
-                    || follow()
-                    || (unsaved == null ? propose() || answer() || lock() || pass() : save(unsaved));
+                    || skipRound()
+                    || (unsaved == null ? propose() || prevote() || lockAndPrecommit() || precommitNil() : save(unsaved));
         }
         if (decision == null) {
-            time();
+            scheduleTimeouts();
         }
     }
 
-    /** A quorum precommitted a block in one round, whichever: it is decided. */
+    /** On a quorum of precommits for a block in any round: decides the block. */
     private boolean decide() {
         for (Round round : rounds.values()) {
             BlockChoice quorum = round.votes(Phase.PRECOMMIT).quorum();
@@ -268,12 +265,12 @@ public final class Agreement {
         return valid != null && valid.block().hash().equals(block) ? valid.proposal() : null;
     }
 
-    /** More than a third of the weight is in a later round, so an honest voter is: this one goes there. */
-    private boolean follow() {
-        if (!heardOfLater) {
+    /** On messages of a later round from more than a third of the weight, and so an honest voter: skips to it. */
+    private boolean skipRound() {
+        if (!hasLaterRound) {
             return false;
         }
-        heardOfLater = false;
+        hasLaterRound = false;
         List<Integer> later = IntStream.range(0, voters.size())
                 .filter(voter -> latestRounds[voter] > state.round())
                 .boxed()
@@ -284,14 +281,14 @@ public final class Agreement {
         for (int voter : later) {
             weight += voters.weight(voter);
             if (voters.hasHonest(weight)) {
-                begin(latestRounds[voter]);
+                startRound(latestRounds[voter]);
                 return true;
             }
         }
         return false;
     }
 
-    private void begin(int round) {
+    private void startRound(int round) {
         if (round > ROUND_MAX) {
             return;
         }
@@ -301,7 +298,7 @@ public final class Agreement {
         host.schedule(settings.nanos(Step.PROPOSE, round), Step.PROPOSE, round);
     }
 
-    /** It is this voter's turn: it proposes the block that was nearly decided before, or else a new one. */
+    /** As the round's proposer: proposes the valid block, or else a new one. */
     private boolean propose() {
         Proposal last = state.proposal();
         boolean done = last != null && last.round() >= state.round();
@@ -313,18 +310,18 @@ public final class Agreement {
         if (block == null) {
             return false;
         }
-        return tell(state, new Proposal(state.height(), state.round(), self, state.validRound(), block, Bytes.NONE));
+        return signAndSend(state, new Proposal(state.height(), state.round(), self, state.validRound(), block, Bytes.NONE));
     }
 
-    /** The proposal is here: this voter prevotes it, or nothing. */
-    private boolean answer() {
+    /** On the round's proposal: prevotes for it, or nil. */
+    private boolean prevote() {
         if (state.step() != Step.PROPOSE) {
             return false;
         }
-        if (now().isSpoilt && now().proposals().isEmpty()) {
+        if (currentRound().hasInvalidProposal && currentRound().proposals().isEmpty()) {
             return vote(state, Phase.PREVOTE, BlockChoice.NIL);
         }
-        for (Proposal proposal : now().proposals()) {
+        for (Proposal proposal : currentRound().proposals()) {
             Judgement judgement = judge(proposal);
             if (judgement != Judgement.UNDECIDED) {
                 return vote(
@@ -352,9 +349,9 @@ public final class Agreement {
         return proposal.voter() == self ? Judgement.ACCEPTED : host.judge(proposal.block());
     }
 
-    /** A quorum prevoted a block in this round: the block is valid, and this voter locks on it and precommits it. */
-    private boolean lock() {
-        BlockChoice quorum = now().votes(Phase.PREVOTE).quorum();
+    /** On a quorum of prevotes for a block: makes it the valid block, and in the prevote step locks and precommits. */
+    private boolean lockAndPrecommit() {
+        BlockChoice quorum = currentRound().votes(Phase.PREVOTE).quorum();
         if (state.step() == Step.PROPOSE || quorum == null || quorum.isNil() || state.validRound() >= state.round()) {
             return false;
         }
@@ -364,7 +361,7 @@ public final class Agreement {
         }
         boolean locks = state.step() == Step.PREVOTE;
         VoterState next = state.withValid(
-                new ValidBlock(proposal, List.copyOf(now().votes(Phase.PREVOTE).votes(quorum))), locks);
+                new ValidBlock(proposal, List.copyOf(currentRound().votes(Phase.PREVOTE).votes(quorum))), locks);
         if (locks) {
             return vote(next, Phase.PRECOMMIT, new BlockChoice(quorum.block(), -1));
         }
@@ -372,31 +369,31 @@ public final class Agreement {
         return true;
     }
 
-    /** A quorum prevoted nothing in this round: this voter precommits nothing. */
-    private boolean pass() {
-        BlockChoice quorum = now().votes(Phase.PREVOTE).quorum();
+    /** On a quorum of nil prevotes: precommits nil. */
+    private boolean precommitNil() {
+        BlockChoice quorum = currentRound().votes(Phase.PREVOTE).quorum();
         if (state.step() != Step.PREVOTE || quorum == null || !quorum.isNil()) {
             return false;
         }
         return vote(state, Phase.PRECOMMIT, BlockChoice.NIL);
     }
 
-    /** A quorum has voted, but not yet for the same: the others get some more time. */
-    private void time() {
-        Round now = now();
-        if (state.step() == Step.PREVOTE && !now.prevotesTimed && isQuorumPast(now.votes(Phase.PREVOTE))) {
-            now.prevotesTimed = true;
+    /** On a quorum of votes for anything: starts that step's timeout, once per round. */
+    private void scheduleTimeouts() {
+        Round currentRound = currentRound();
+        if (state.step() == Step.PREVOTE && !currentRound.hasPrevoteTimeout && isQuorumPast(currentRound.votes(Phase.PREVOTE))) {
+            currentRound.hasPrevoteTimeout = true;
             host.schedule(settings.nanos(Step.PREVOTE, state.round()), Step.PREVOTE, state.round());
         }
-        if (!now.precommitsTimed && isQuorumPast(now.votes(Phase.PRECOMMIT))) {
-            now.precommitsTimed = true;
+        if (!currentRound.hasPrecommitTimeout && isQuorumPast(currentRound.votes(Phase.PRECOMMIT))) {
+            currentRound.hasPrecommitTimeout = true;
             host.schedule(settings.nanos(Step.PRECOMMIT, state.round()), Step.PRECOMMIT, state.round());
         }
     }
 
     /**
-     * Returns whether a quorum has voted or is in a later round. A voter that restarted in a later round no longer has its votes
-     * of this one, so waiting for them could take for ever.
+     * Returns whether a quorum has voted or is in a later round. A voter that restarted in a later round has lost its
+     * votes of this one, so waiting for them could block for ever.
      */
     private boolean isQuorumPast(VoteCount votes) {
         if (votes.isQuorumHeard()) {
@@ -412,15 +409,15 @@ public final class Agreement {
         return voters.decides(weight);
     }
 
-    private Round now() {
+    private Round currentRound() {
         return rounds.computeIfAbsent(state.round(), _ -> new Round(voters));
     }
 
     /**
-     * Votes in a phase, and goes to its step.
+     * Votes in a phase and enters its step.
      *
-     * @param from the state that the vote follows from; it is kept together with the vote
-     * @return whether the voter went on
+     * @param from the state that justifies the vote; it is persisted with the vote
+     * @return whether the voter advanced
      */
     private boolean vote(VoterState from, Phase phase, BlockChoice choice) {
         VoterState next = from.in(from.round(), phase == Phase.PREVOTE ? Step.PREVOTE : Step.PRECOMMIT);
@@ -429,15 +426,15 @@ public final class Agreement {
             state = next;
             return true;
         }
-        return tell(next, new Vote(next.height(), next.round(), self, phase, choice, Bytes.NONE));
+        return signAndSend(next, new Vote(next.height(), next.round(), self, phase, choice, Bytes.NONE));
     }
 
     /**
-     * Signs a message, keeps it, and only then sends it: after a restart the voter signs no other one in its place.
+     * Signs a message and persists it before sending, so that a restart cannot cause an equivocation.
      *
      * @return whether the message was sent
      */
-    private boolean tell(VoterState from, Signed draft) {
+    private boolean signAndSend(VoterState from, Signed draft) {
         Bytes signature = host.sign(draft);
         Signed message = switch (draft) {
             case Proposal proposal -> proposal.signed(signature);
@@ -447,15 +444,15 @@ public final class Agreement {
     }
 
     /**
-     * Keeps a message, and sends it. If that fails, the voter stays where it is and tries the same again later: others may wait
-     * for its vote, and a slow disk has saved it by then.
+     * Persists a message, then sends it. On failure the voter stays in its step and retries the same write: others may
+     * be waiting for its vote, and a slow disk will have completed the write by then.
      */
     private boolean save(Unsaved signed) {
         if (!host.keep(signed.next())) {
             unsaved = signed;
             if (!isRetryScheduled) {
                 isRetryScheduled = true;
-                host.scheduleRetry(SAVE_AGAIN_NANOS);
+                host.scheduleRetry(SAVE_RETRY_NANOS);
             }
             return false;
         }

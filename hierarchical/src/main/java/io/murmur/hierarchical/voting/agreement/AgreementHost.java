@@ -3,40 +3,40 @@ package io.murmur.hierarchical.voting.agreement;
 import io.murmur.protocol.wire.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** What a voter's part in an agreement asks of the world around it. Called only from within a call on {@link Agreement}. */
+/** The environment of an {@link Agreement}. Its methods are called only from within calls to the agreement. */
 public interface AgreementHost {
-    /** Returns a new block to propose; null if there is nothing to decide here yet. */
+    /** Returns a new block to propose; null if there is nothing to decide yet. */
     @Nullable
     Block propose();
 
     /**
-     * Returns whether a block follows from the chain: whether it fits the block before it, and its outcomes fit its answers.
-     * All honest voters say the same, at any time.
+     * Returns whether a block extends the chain and its outcomes match its answers. Deterministic: all honest voters
+     * return the same at any time.
      */
-    boolean isSound(Block block);
+    boolean isWellFormed(Block block);
 
-    /** Judges a sound block that is proposed for the first time, by what this voter knows now. */
+    /** Evaluates a well-formed block against this voter's current knowledge when it is first proposed. */
     Judgement judge(Block block);
 
-    /** Signs a message in this voter's name. */
+    /** Signs a message with this voter's key. */
     Bytes sign(Signed message);
 
     /**
-     * Keeps a state, so that a restart finds it.
+     * Persists the state.
      *
-     * @return whether it is on disk. If not, the voter does not send what it has just signed
+     * @return whether it is durable. If not, the voter withholds the message that it has just signed
      */
     boolean keep(VoterState state);
 
     /** Sends a message to all other voters. */
     void send(Signed message);
 
-    /** Calls {@link Agreement#expire} after a time. */
+    /** Schedules a call of {@link Agreement#expire}. */
     void schedule(long delayNanos, Step step, int round);
 
-    /** Calls {@link Agreement#retry} after a time. */
+    /** Schedules a call of {@link Agreement#retry}. */
     void scheduleRetry(long delayNanos);
 
-    /** Takes the decision. */
+    /** Reports the decision. */
     void decided(Decision decision);
 }

@@ -1,23 +1,22 @@
 package io.murmur.hierarchical.voting.agreement;
 
 /**
- * How long a voter waits in a round. Each round waits longer than the one before, so that at last the messages of a slow network
- * arrive in time.
+ * The consensus timeouts. They grow with each round, so that they eventually exceed the network's delay.
  *
- * @param proposeNanos for the proposal, in round 0
- * @param proposeMoreNanos more in each further round
- * @param voteNanos for further votes once a quorum has voted, but not for the same, in round 0
- * @param voteMoreNanos more in each further round
+ * @param proposeNanos the propose timeout of round 0
+ * @param proposeMoreNanos its increase per round
+ * @param voteNanos the prevote and precommit timeout of round 0, which starts once a quorum has voted
+ * @param voteMoreNanos its increase per round
  */
 public record AgreementSettings(long proposeNanos, long proposeMoreNanos, long voteNanos, long voteMoreNanos) {
-    /** For a local network. */
+    /** The timeouts for a local network. */
     public static final AgreementSettings LOCAL =
             new AgreementSettings(300_000_000, 100_000_000, 100_000_000, 50_000_000);
 
-    /** From this round on a voter waits no longer than in it: a swarm that was cut for hours decides soon afterwards. */
+    /** The round at which linear growth stops, so that voters decide soon after a partition of hours. */
     private static final int LONGEST = 50;
 
-    /** Behind so many more rounds, which take hours, the time doubles: the last round must never come. */
+    /** Timeouts double every this many rounds, which take hours, so that the highest round is never reached. */
     private static final int DOUBLING = 4_096;
 
     long nanos(Step step, int round) {

@@ -10,15 +10,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Results that the voters decide together. Each block names the one before, so that the last one stands for all.
+ * The results that are decided at one height. Blocks form a hash chain.
  *
  * @param epoch the number of the epoch whose voters decide it
- * @param height how many blocks there were before
- * @param previous the hash of the block before; {@link Hash#ZERO} for the first
- * @param millis when it was proposed, in milliseconds since 1970
- * @param report what its proposer says of the voters
- * @param nextEpoch the hash of the next epoch, which begins behind this block; {@link Hash#ZERO} for none
- * @param hash of all of these
+ * @param height the number of blocks before it
+ * @param previous the hash of the previous block; {@link Hash#ZERO} for the first
+ * @param millis the time of the proposal, in milliseconds since 1970
+ * @param report the proposer's report on the voters
+ * @param nextEpoch the hash of the epoch that starts after this block; {@link Hash#ZERO} for none
+ * @param hash covers all other components
  */
 public record Block(
         int epoch,
@@ -29,12 +29,12 @@ public record Block(
         VoterReport report,
         Hash nextEpoch,
         Hash hash) {
-    /** The most results of a block, so that it fits a datagram. */
+    /** The maximum number of results, chosen so that a proposal fits a datagram. */
     public static final int RESULTS_MAX = 7;
 
     private static final int FORMAT = 1;
 
-    /** Makes a block, and computes its hash. */
+    /** Creates a block and computes its hash. */
     public static Block of(
             int epoch,
             long height,
@@ -54,14 +54,14 @@ public record Block(
         return new Block(epoch, height, previous, millis, results, report, nextEpoch, found);
     }
 
-    /** Returns whether each outcome is the one that its answers give, and no question ends twice. */
-    public boolean addsUp(VoterSet voters) {
-        return report.isSound(voters)
-                && results.stream().allMatch(result -> result.addsUp(voters))
+    /** Returns whether the report fits the voters, each outcome matches its answers, and no question appears twice. */
+    public boolean isConsistent(VoterSet voters) {
+        return report.isWellFormed(voters)
+                && results.stream().allMatch(result -> result.isConsistent(voters))
                 && results.stream().map(QuestionResult::question).distinct().count() == results.size();
     }
 
-    /** Returns the only encoding of this block. */
+    /** Returns the canonical encoding. */
     public byte[] encode() {
         RecordWriter to = new RecordWriter();
         to.u8(FORMAT).u32(epoch).u64(height).hash(previous).u64(millis).u8(results.size());
@@ -73,7 +73,7 @@ public record Block(
         return to.hash(nextEpoch).toArray();
     }
 
-    /** Reads a block; null if the bytes are none, or not in its only encoding. */
+    /** Decodes a block; null if the bytes are malformed or not canonical. */
     public static @Nullable Block read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         Block block = read(from);

@@ -3,16 +3,15 @@ package io.murmur.hierarchical.voting.agreement;
 import io.murmur.protocol.merkle.Hash;
 
 /**
- * What a voter votes for: a block, or none.
+ * The value of a prevote or precommit: a block, or nil.
  *
- * @param block the block's hash; {@link Hash#ZERO} for none
- * @param validRound in a prevote the valid round of the proposal, which proves later whether a lock was forgotten; else -1
+ * @param block the block's hash; {@link Hash#ZERO} for nil
+ * @param validRound in a prevote, the proposal's valid round, which exposes a violated lock; otherwise -1
  */
 public record BlockChoice(Hash block, int validRound) {
-    /** No block. */
+    /** A vote for no block. */
     public static final BlockChoice NIL = new BlockChoice(Hash.ZERO, -1);
 
-    /** Returns whether this is for no block. */
     public boolean isNil() {
         return block.isZero();
     }

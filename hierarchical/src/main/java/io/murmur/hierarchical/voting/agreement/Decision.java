@@ -3,13 +3,12 @@ package io.murmur.hierarchical.voting.agreement;
 import java.util.List;
 
 /**
- * A block that is decided, for ever.
+ * A block that is irrevocably decided.
  *
- * @param proposal one that brought the block
- * @param precommits of one round, from voters that make a quorum
+ * @param proposal any proposal of the block
+ * @param precommits a quorum of precommits from one round
  */
 public record Decision(Proposal proposal, List<Vote> precommits) {
-    /** Returns the decided block. */
     public Block block() {
         return proposal.block();
     }

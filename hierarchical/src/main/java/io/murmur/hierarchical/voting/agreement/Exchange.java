@@ -7,16 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How voters make good for lost messages. The agreement assumes that each message arrives in the end, and datagrams do not. So
- * a voter tells another one now and then what it has, and gets what it lacks, in the words of those that signed it.
+ * Recovers lost consensus messages. Tendermint assumes eventual delivery, which datagrams lack. So a voter periodically
+ * sends a peer a summary of its messages, and receives the missing ones with their original signatures.
  */
 public final class Exchange {
-    /** The most messages of an answer: what fits a datagram. */
-    private static final int ANSWERS_MAX = 9;
+    /** The maximum number of messages in a response, chosen to fit a datagram. */
+    private static final int RESPONSE_MAX = 9;
 
     /**
-     * Blocks of a round that are asked for, those with the most votes. Each liar votes for four blocks at most, so the one that
-     * a quorum voted for is among these.
+     * How many blocks of a round are requested, most votes first. At most four votes of a Byzantine voter count, so a
+     * block with a quorum is among these.
      */
     private static final int BLOCKS_MAX = 5;
 
@@ -24,26 +24,26 @@ public final class Exchange {
 
     private final Agreement agreement;
     private final int self;
-    private int questions;
-    private int answers;
+    private int requests;
+    private int responses;
 
-    /** Makes the exchange of the voter with this number. */
+    /** Creates an instance for the voter with index {@code self}. */
     public Exchange(Agreement agreement, int self) {
         this.agreement = agreement;
         this.self = self;
     }
 
     /**
-     * What can be asked for.
+     * The subject of a request.
      *
      * @param block null for all votes of the round
      */
     private record Subject(int round, @Nullable Hash block) {}
 
-    /** Returns the next question to another voter. */
+    /** Returns the next request. Successive calls rotate through the subjects. */
     public Missing ask() {
         List<Subject> subjects = subjects();
-        Subject subject = subjects.get(questions++ % subjects.size());
+        Subject subject = subjects.get(requests++ % subjects.size());
         Round round = agreement.round(subject.round());
         Hash block = subject.block();
         return new Missing(
@@ -88,49 +88,46 @@ public final class Exchange {
         return block == null ? round.votes(phase).oneOfEach() : round.votes(phase, block);
     }
 
-    /** Returns messages that another voter lacks at this height. */
-    public List<Signed> answer(Missing asked) {
+    /** Returns messages of this height that the requester lacks. */
+    public List<Signed> answer(Missing request) {
         Decision decision = agreement.decision();
         if (decision != null) {
-            return part(decision, answers++);
+            return part(decision, responses++);
         }
-        List<Signed> answer = new ArrayList<>();
-        if (asked.round() < agreement.state().round()) {
-            answer.addAll(agreement.state().signed()); // enough voters that are further on make the other one follow
+        List<Signed> response = new ArrayList<>();
+        if (request.round() < agreement.state().round()) {
+            response.addAll(agreement.state().signed()); // enough messages from later rounds make the requester skip ahead
         }
-        Round round = agreement.round(asked.round());
+        Round round = agreement.round(request.round());
         if (round != null) {
-            add(round, asked, answer);
+            add(round, request, response);
         }
-        return answer.stream().distinct().limit(ANSWERS_MAX).toList();
+        return response.stream().distinct().limit(RESPONSE_MAX).toList();
     }
 
-    private static void add(Round round, Missing asked, List<Signed> answer) {
-        Hash block = asked.block();
+    private static void add(Round round, Missing request, List<Signed> response) {
+        Hash block = request.block();
         Proposal proposal = block == null
                 ? round.proposals().stream().findFirst().orElse(null)
-                : asked.hasProposal() ? null : round.proposalOf(block);
+                : request.hasProposal() ? null : round.proposalOf(block);
         if (proposal != null) {
-            answer.add(proposal);
+            response.add(proposal);
         }
         for (Phase phase : VOTES) {
             votes(round, phase, block).stream()
-                    .filter(vote -> !asked.voters(phase).get(vote.voter()))
-                    .forEach(answer::add);
+                    .filter(vote -> !request.voters(phase).get(vote.voter()))
+                    .forEach(response::add);
         }
     }
 
-    /**
-     * Returns a part of a decision, for a voter that does not know it yet. The parts with the numbers from 0 on bring all of it,
-     * again and again.
-     */
-    public static List<Signed> part(Decision decision, int number) {
+    /** Returns the proposal and some precommits of a decision. Consecutive numbers cycle through all precommits. */
+    private static List<Signed> part(Decision decision, int number) {
         List<Signed> part = new ArrayList<>();
         part.add(decision.proposal());
         List<Vote> precommits = decision.precommits();
-        int room = Math.min(ANSWERS_MAX - 1, precommits.size());
-        for (int i = 0; i < room; i++) {
-            part.add(precommits.get((int) (((long) number * room + i) % precommits.size())));
+        int count = Math.min(RESPONSE_MAX - 1, precommits.size());
+        for (int i = 0; i < count; i++) {
+            part.add(precommits.get((int) (((long) number * count + i) % precommits.size())));
         }
         return part;
     }

@@ -1,13 +1,13 @@
 package io.murmur.hierarchical.voting.agreement;
 
-/** What a voter thinks of a block that is proposed for the first time. */
+/** A voter's evaluation of a newly proposed block. */
 public enum Judgement {
     ACCEPTED,
     REFUSED,
-    /** Something that it builds on is missing here, such as a ballot. The voter judges again when it comes. */
+    /** A ballot or other input is missing. The voter evaluates the block again when it arrives. */
     UNDECIDED;
 
-    /** Returns what follows from two judgements of parts: a block is refused for any part, and accepted for all. */
+    /** Combines the judgements of two parts: rejected if either is, and accepted only if both are. */
     public Judgement and(Judgement other) {
         return this == ACCEPTED || other == REFUSED ? other : this;
     }

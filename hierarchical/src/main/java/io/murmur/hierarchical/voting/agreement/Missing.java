@@ -5,13 +5,13 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a voter has of one round, or of one block in it. Another voter answers with what it lacks.
+ * A retransmission request. It lists the votes that the requester has for a round, or for one block in it.
  *
- * @param voter the number of the one that asks
- * @param block the block's hash; {@link Hash#ZERO} for the votes for none; null for all votes, whatever they are for
- * @param hasProposal whether the block itself is there
- * @param prevoters voters with a prevote for it that is there
- * @param precommitters voters with a precommit for it that is there
+ * @param voter the requester's index
+ * @param block the block's hash; {@link Hash#ZERO} for nil votes; null for all votes
+ * @param hasProposal whether the requester has the block itself
+ * @param prevoters the voters whose prevotes it has
+ * @param precommitters the voters whose precommits it has
  */
 public record Missing(
         long height,

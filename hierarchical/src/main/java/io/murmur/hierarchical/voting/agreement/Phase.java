@@ -1,6 +1,6 @@
 package io.murmur.hierarchical.voting.agreement;
 
-/** What a vote is for. */
+/** The type of a vote. */
 public enum Phase {
     /** The voter would accept the block in this round. */
     PREVOTE,

@@ -2,13 +2,13 @@ package io.murmur.hierarchical.voting.agreement;
 
 import org.jspecify.annotations.Nullable;
 
-/** How a question ended. */
+/** How a question was closed. */
 public enum QuestionOutcome {
-    /** Voters with a quorum of the weight chose the same. */
+    /** A quorum made the same choice. */
     DECIDED(1),
-    /** Its end came before any choice had a quorum. */
+    /** The deadline passed before any choice had a quorum. */
     NO_QUORUM(2),
-    /** Its author took it back. */
+    /** The author cancelled it. */
     CANCELLED(3);
 
     private final int code;
@@ -17,12 +17,12 @@ public enum QuestionOutcome {
         this.code = code;
     }
 
-    /** Returns its number in a block. */
+    /** Returns the code that a block stores. */
     int code() {
         return code;
     }
 
-    /** Returns the outcome with this number in a block; null if there is none. */
+    /** Returns the outcome with a code; null if the code is unknown. */
     static @Nullable QuestionOutcome of(int code) {
         for (QuestionOutcome outcome : values()) {
             if (outcome.code == code) {

@@ -5,21 +5,21 @@ import io.murmur.protocol.wire.Bytes;
 import java.util.stream.IntStream;
 
 /**
- * The end of one question, as a block states it. It holds every counted answer, so anybody can count again.
+ * The result of one question. It includes every counted answer, so any reader can recount.
  *
- * @param question its id
- * @param choice the choice that a quorum made, from 1 on; 0 unless it is {@link QuestionOutcome#DECIDED}
- * @param answers the choice of each voter in four bits, that of an even voter in the upper half of a byte; 0 for none
+ * @param question the question's id
+ * @param choice the winning choice, from 1; 0 unless the outcome is {@link QuestionOutcome#DECIDED}
+ * @param answers four bits for each voter's choice, even voters in the high nibble; 0 for none
  */
 public record QuestionResult(Hash question, QuestionOutcome outcome, int choice, Bytes answers) {
-    /** The most choices of a question: what fits four bits beside 0. */
+    /** The maximum number of choices: four bits, with 0 reserved. */
     public static final int CHOICES_MAX = 15;
 
     /**
-     * Returns the result of a question by the answers to it.
+     * Tallies the answers to a question.
      *
-     * @param answers the choice of each voter, by its number; 0 for none
-     * @param isCancelled whether its author took it back, so that no answer counts
+     * @param answers each voter's choice, by index; 0 for none
+     * @param isCancelled if true, no answer counts
      */
     public static QuestionResult of(Hash question, int[] answers, VoterSet voters, boolean isCancelled) {
         byte[] packed = new byte[answersLength(answers.length)];
@@ -45,7 +45,7 @@ public record QuestionResult(Hash question, QuestionOutcome outcome, int choice,
         return 0;
     }
 
-    /** Adds up the weight of each choice, from 0 for none on. */
+    /** Sums the weight of each choice. Index 0 is for voters without an answer. */
     private static long[] weights(Bytes answers, VoterSet voters) {
         long[] weights = new long[CHOICES_MAX + 1];
         for (int voter = 0; voter < voters.size(); voter++) {
@@ -63,23 +63,23 @@ public record QuestionResult(Hash question, QuestionOutcome outcome, int choice,
         return IntStream.range(0, answers.length()).allMatch(at -> answers.at(at) == 0);
     }
 
-    /** Returns the bytes that the answers of so many voters take. */
+    /** Returns the encoded length of the answers, in bytes. */
     static int answersLength(int voters) {
         return (voters + 1) / 2;
     }
 
-    /** Returns the choice of a voter; 0 if no answer of it was counted. */
+    /** Returns a voter's choice; 0 if none was counted. */
     public int answer(int voter) {
         return answer(answers, voter);
     }
 
-    /** Returns the weight of the voters that made a choice. */
+    /** Returns the total weight of the voters that made a choice. */
     public long weight(int of, VoterSet voters) {
         return weights(answers, voters)[of];
     }
 
-    /** Returns whether the outcome is the one that the answers give among these voters. */
-    boolean addsUp(VoterSet voters) {
+    /** Returns whether the outcome matches the answers. */
+    boolean isConsistent(VoterSet voters) {
         if (answers.length() != answersLength(voters.size())
                 || (voters.size() % 2 == 1 && (answers.at(answers.length() - 1) & 0xF) != 0)) {
             return false;

@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a voter has heard of one round. */
+/** The proposals and votes that a voter has received for one round. */
 final class Round {
-    /** The proposals that are kept. An honest proposer makes one. */
+    /** The maximum number of proposals retained. An honest proposer makes one. */
     static final int PROPOSALS_MAX = 3;
 
     private final VoteCount prevotes;
     private final VoteCount precommits;
     private final List<Proposal> proposals = new ArrayList<>();
 
-    /** Whether the timer of a phase has begun. */
-    boolean prevotesTimed;
+    /** Whether the phase's timeout has been scheduled. */
+    boolean hasPrevoteTimeout;
 
-    boolean precommitsTimed;
+    boolean hasPrecommitTimeout;
 
-    /** Whether the proposer sent a block that does not follow from the chain. */
-    boolean isSpoilt;
+    /** Whether the proposer sent a block that is not well-formed. */
+    boolean hasInvalidProposal;
 
     Round(VoterSet voters) {
         prevotes = new VoteCount(voters);
@@ -37,7 +37,7 @@ final class Round {
         return proposals;
     }
 
-    /** Takes a proposal. Behind the most, one that others vote for takes the place of one that nobody votes for. */
+    /** Adds a proposal. At capacity, one with prevotes evicts those without. */
     void add(Proposal proposal) {
         if (proposals.stream().anyMatch(known -> known.choice().equals(proposal.choice()))) {
             return;
@@ -51,36 +51,36 @@ final class Round {
         proposals.add(proposal);
     }
 
-    /** Returns another proposal than this one, which only a liar makes; null if there is none. */
+    /** Returns a conflicting proposal, which proves an equivocation, or null. */
     @Nullable
-    Proposal otherThan(Proposal proposal) {
+    Proposal conflicting(Proposal proposal) {
         return proposals.stream()
                 .filter(known -> !known.choice().equals(proposal.choice()))
                 .findFirst()
                 .orElse(null);
     }
 
-    /** Returns whether nobody has said anything. */
+    /** Returns whether no message has arrived. */
     boolean isSilent() {
         return proposals.isEmpty()
-                && !isSpoilt
+                && !hasInvalidProposal
                 && prevotes.heard().isEmpty()
                 && precommits.heard().isEmpty();
     }
 
-    /** Returns whether a quorum prevoted for any block. */
+    /** Returns whether any block has a quorum of prevotes. */
     boolean hasValidBlock() {
         BlockChoice quorum = prevotes.quorum();
         return quorum != null && !quorum.isNil();
     }
 
-    /** Returns whether a quorum prevoted for this block. */
+    /** Returns whether this block has a quorum of prevotes. */
     boolean hasQuorumFor(Hash block) {
         BlockChoice quorum = prevotes.quorum();
         return quorum != null && quorum.block().equals(block);
     }
 
-    /** Returns the blocks that anybody proposes or votes for, with {@link Hash#ZERO} for none; the one with most votes first. */
+    /** Returns the blocks with a proposal or a vote, by descending weight. {@link Hash#ZERO} stands for nil. */
     List<Hash> blocks() {
         Map<Hash, Long> weights = new LinkedHashMap<>();
         for (Proposal proposal : proposals) {
@@ -95,7 +95,7 @@ final class Round {
                 .toList();
     }
 
-    /** Returns all votes for a block in a phase, whatever their valid round. */
+    /** Returns all votes for a block in a phase, regardless of their valid round. */
     List<Vote> votes(Phase phase, Hash block) {
         VoteCount count = votes(phase);
         return count.choices().stream()
@@ -104,7 +104,7 @@ final class Round {
                 .toList();
     }
 
-    /** Returns a proposal of a block; null if there is none. */
+    /** Returns a proposal of a block, or null. */
     @Nullable
     Proposal proposalOf(Hash block) {
         return proposals.stream()

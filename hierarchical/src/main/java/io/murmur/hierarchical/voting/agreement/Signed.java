@@ -6,21 +6,19 @@ import io.murmur.protocol.merkle.Hasher;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.RecordWriter;
 
-/** What a voter signs while it agrees with others. It signs one of each kind in a round. */
+/** A signed consensus message. An honest voter signs at most one proposal, prevote and precommit per round. */
 public sealed interface Signed permits Proposal, Vote {
-    /** Returns the height that it is about. */
     long height();
 
-    /** Returns the round of that height. */
     int round();
 
-    /** Returns the number of the voter that signs it. */
+    /** Returns the signer's index in the voter set. */
     int voter();
 
     /**
-     * Returns what the voter signs. It does not hold the voter's number, so that many voters sign the same.
+     * Returns the hash that the voter signs. It omits the voter's index, so equal votes have the same hash.
      *
-     * @param epoch the hash of the epoch, which fixes the voters and their weights
+     * @param epoch the epoch's hash, which fixes the voters and their weights
      */
     default Hash subject(Hash epoch, Hasher hasher) {
         RecordWriter to = new RecordWriter().hash(epoch).u64(height()).u16(round());
@@ -36,6 +34,6 @@ public sealed interface Signed permits Proposal, Vote {
         return hasher.hash(Domain.VOTE, bytes, 0, bytes.length);
     }
 
-    /** Returns the voter's signature; {@link Bytes#NONE} before it signs. */
+    /** Returns the signature; {@link Bytes#NONE} before signing. */
     Bytes signature();
 }

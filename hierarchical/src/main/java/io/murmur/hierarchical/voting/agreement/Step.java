@@ -1,11 +1,11 @@
 package io.murmur.hierarchical.voting.agreement;
 
-/** What a voter waits for in a round. */
+/** The step of a round that a voter is in. */
 public enum Step {
-    /** The proposal. */
+    /** Waiting for the proposal. */
     PROPOSE,
-    /** A quorum of prevotes. */
+    /** Waiting for a quorum of prevotes. */
     PREVOTE,
-    /** A quorum of precommits. */
+    /** Waiting for a quorum of precommits. */
     PRECOMMIT
 }

@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the votes of one phase of one round. Two votes of a liar count for both of its choices, since another voter may have
- * acted on either: a voter that counts only the first may never see the quorum that others saw.
+ * Tallies the votes of one phase of one round. The conflicting votes of an equivocating voter all count: a peer may
+ * have acted on any of them, and counting only the first could hide a quorum that the peer saw.
  */
 final class VoteCount {
-    /** The votes of one voter that are kept. An honest voter has one. */
+    /** The maximum number of votes retained per voter. An honest voter casts one. */
     static final int OF_ONE_MAX = 4;
 
     private final VoterSet voters;
@@ -35,10 +35,10 @@ final class VoteCount {
         private long weight;
     }
 
-    /** Takes a vote, unless it is known or the voter has said too much already. */
+    /** Adds a vote, unless it is a duplicate or exceeds the voter's limit. */
     void add(Vote vote) {
         int voter = vote.voter();
-        if (heard.get(voter) && !makeRoom(vote)) {
+        if (heard.get(voter) && !makeSpace(vote)) {
             return;
         }
         if (!heard.get(voter)) {
@@ -54,10 +54,10 @@ final class VoteCount {
     }
 
     /**
-     * Returns whether there is room for a further vote of a voter. If it has the most already, its vote for the choice with
-     * the least support gives way to one with more: a choice on its way to a quorum has honest support, and is never lost.
+     * Returns whether another vote of this voter can be stored. At the limit, the vote evicts the voter's least
+     * supported one if it has more support. A choice that nears a quorum has honest support, so it is never evicted.
      */
-    private boolean makeRoom(Vote vote) {
+    private boolean makeSpace(Vote vote) {
         List<BlockChoice> others = new ArrayList<>();
         for (Map.Entry<BlockChoice, Support> support : supports.entrySet()) {
             if (support.getValue().votes.containsKey(vote.voter())) {
@@ -86,9 +86,9 @@ final class VoteCount {
         return true;
     }
 
-    /** Returns a vote of the same voter for another choice, which only a liar has; null if there is none. */
+    /** Returns a conflicting vote of the same voter, which proves an equivocation, or null. */
     @Nullable
-    Vote otherThan(Vote vote) {
+    Vote conflicting(Vote vote) {
         if (!heard.get(vote.voter())) {
             return null;
         }
@@ -106,17 +106,17 @@ final class VoteCount {
         return support == null ? 0 : support.weight;
     }
 
-    /** Returns whether voters that make a quorum have voted, for whatever. */
+    /** Returns whether a quorum has voted, for any choices. */
     boolean isQuorumHeard() {
         return voters.decides(heardWeight);
     }
 
-    /** Returns the voters that have voted, for whatever. */
+    /** Returns the voters that have voted, for any choice. */
     BitSet heard() {
         return (BitSet) heard.clone();
     }
 
-    /** Returns one vote of each voter that has voted, the one whose choice has the most weight. */
+    /** Returns one vote per voter: the one whose choice has the most weight. */
     List<Vote> oneOfEach() {
         BitSet found = new BitSet();
         List<Vote> votes = new ArrayList<>();
@@ -131,20 +131,20 @@ final class VoteCount {
         return votes;
     }
 
-    /** Returns the choice that a quorum voted for; null if there is none. */
+    /** Returns the choice with a quorum, or null. */
     @Nullable
     BlockChoice quorum() {
         return quorum;
     }
 
-    /** Returns the choices that anybody voted for, the one with the most weight first. */
+    /** Returns the choices that have votes, by descending weight. */
     List<BlockChoice> choices() {
         return supports.keySet().stream()
                 .sorted(Comparator.comparingLong(this::weight).reversed())
                 .toList();
     }
 
-    /** Returns the votes for a choice, in the order of the voters. */
+    /** Returns the votes for a choice, by ascending voter. */
     Collection<Vote> votes(BlockChoice choice) {
         Support support = supports.get(choice);
         return support == null ? List.of() : support.votes.values();

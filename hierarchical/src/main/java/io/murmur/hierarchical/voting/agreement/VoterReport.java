@@ -5,24 +5,24 @@ import io.murmur.protocol.wire.RecordWriter;
 import java.util.BitSet;
 
 /**
- * What the proposer of a block says of the voters. The next weights follow from it.
+ * A proposer's report on the voters, from which the next weights are derived.
  *
- * @param proposer its number
- * @param heard the voters that it heard of late; none if it does not say
- * @param accused the voters of which it can prove that they lied
+ * @param proposer the proposer's index
+ * @param heard the voters that it recently heard from; empty if it has no data
+ * @param accused the voters against which it has evidence
  * @param revoked the voters whose passports the authority revoked
  */
 public record VoterReport(int proposer, BitSet heard, BitSet accused, BitSet revoked) {
-    /** Says nothing. */
+    /** The empty report. */
     public static final VoterReport NONE = new VoterReport(0, new BitSet(), new BitSet(), new BitSet());
 
-    /** Returns whether voters lose their votes by this. */
+    /** Returns whether the report takes away any voter's vote. */
     public boolean bars() {
         return !accused.isEmpty() || !revoked.isEmpty();
     }
 
-    /** Returns whether it speaks of voters that there are, and takes a vote from nobody that has none. */
-    boolean isSound(VoterSet voters) {
+    /** Returns whether all indexes are in range, and only voters with a weight are barred. */
+    boolean isWellFormed(VoterSet voters) {
         return proposer < voters.size()
                 && heard.length() <= voters.size()
                 && accused.length() <= voters.size()

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.IntStream;
 
-/** The voters of an epoch: how much the vote of each one counts, and how much weight makes a quorum. */
+/** The weights of an epoch's voters, and the quorum. CometBFT calls it the validator set. */
 public final class VoterSet {
-    /** The most voters of an epoch. */
+    /** The maximum number of voters. */
     public static final int MAX = 1_024;
 
     private static final double UNIT = 0x1.0p-53;
@@ -18,63 +18,61 @@ public final class VoterSet {
     private final long quorum;
 
     /**
-     * Makes a set of voters, which are numbered from 0 on.
+     * Creates a set of voters, indexed from 0.
      *
-     * @param weights of the voters, none below 0
-     * @throws IllegalArgumentException if the quorum is not above two thirds of the weight, or above all of it
+     * @param weights none negative
+     * @throws IllegalArgumentException unless the quorum is above two thirds of the total weight, and at most the total
      */
     public VoterSet(int[] weights, long quorum) {
         this.weights = weights.clone();
         this.total = Arrays.stream(weights).asLongStream().sum();
         this.quorum = quorum;
         if (weights.length > MAX || Arrays.stream(weights).anyMatch(weight -> weight < 0)) {
-            throw new IllegalArgumentException("expected up to " + MAX + " voters with weights from 0 on");
+            throw new IllegalArgumentException("expected up to " + MAX + " voters with non-negative weights");
         }
         if (3 * quorum <= 2 * total || quorum > total) {
-            throw new IllegalArgumentException("a quorum of " + quorum + " in a weight of " + total);
+            throw new IllegalArgumentException("invalid quorum " + quorum + " for a total weight of " + total);
         }
     }
 
-    /** Makes a set of voters whose quorum is the least that is above two thirds. */
+    /** Creates a set with the smallest quorum above two thirds. */
     public static VoterSet of(int... weights) {
         return new VoterSet(weights, 2 * Arrays.stream(weights).asLongStream().sum() / 3 + 1);
     }
 
-    /** Returns the number of voters. */
     public int size() {
         return weights.length;
     }
 
-    /** Returns how much the vote of a voter counts. */
     public int weight(int voter) {
         return weights[voter];
     }
 
-    /** Returns the weight of all voters. */
+    /** Returns the total weight. */
     public long total() {
         return total;
     }
 
-    /** Returns the least weight that decides. */
+    /** Returns the minimum weight that decides. */
     public long quorum() {
         return quorum;
     }
 
-    /** Returns whether voters of this weight decide. */
+    /** Returns whether this weight is a quorum. */
     public boolean decides(long weight) {
         return weight >= quorum;
     }
 
-    /** Returns whether at least one honest voter is among voters of this weight, as long as liars have less than a third. */
+    /** Returns whether this weight exceeds a third of the total, and so includes an honest voter. */
     public boolean hasHonest(long weight) {
         return 3 * weight > total;
     }
 
     /**
-     * Returns the voters in the order in which they propose at a height, one a round. Each draw is by weight among those
-     * not drawn yet (Efraimidis and Spirakis 2006), so that a heavy voter tends to come first and a dead one comes once.
+     * Returns the proposers of a height in round order. It is a weighted sample without replacement (Efraimidis and
+     * Spirakis 2006), so heavy voters tend to come first, and a failed voter comes only once per cycle.
      *
-     * @param seed fixed for the epoch before anybody knew it
+     * @param seed fixed for the epoch, and unknown before it
      */
     int[] proposers(Hash seed, long height) {
         double[] keys = new double[weights.length];

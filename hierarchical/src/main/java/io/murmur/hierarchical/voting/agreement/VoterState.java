@@ -7,12 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a voter must remember across a restart, or it could contradict itself.
+ * The consensus state that a voter persists, so that it cannot equivocate or lose its lock in a restart.
  *
- * @param lockedRound the round in which the voter last precommitted a block; -1 if it did not
- * @param locked the hash of that block; {@link Hash#ZERO} if it did not
- * @param valid the last block for which the voter saw a quorum of prevotes; null if there was none
- * @param proposal the last that the voter signed at this height, as the next two; null if it signed none
+ * @param lockedRound the last round in which it precommitted a block; -1 if none
+ * @param locked the hash of that block; {@link Hash#ZERO} if none
+ * @param valid the last block for which it saw a quorum of prevotes, or null
+ * @param proposal its last proposal at this height, or null
+ * @param prevote its last prevote at this height, or null
+ * @param precommit its last precommit at this height, or null
  */
 public record VoterState(
         long height,
@@ -24,27 +26,26 @@ public record VoterState(
         @Nullable Proposal proposal,
         @Nullable Vote prevote,
         @Nullable Vote precommit) {
-    /** Returns the state of a voter that has done nothing yet at a height. */
+    /** Returns the initial state for a height. */
     public static VoterState at(long height) {
         return new VoterState(height, 0, Step.PROPOSE, -1, Hash.ZERO, null, null, null, null);
     }
 
-    /** Returns the round in which a quorum prevoted the valid block; -1 if there is none. */
+    /** Returns the round of the valid block; -1 if there is none. */
     public int validRound() {
         return valid == null ? -1 : valid.round();
     }
 
-    /** Returns whether the voter has precommitted a block, so that it may not prevote each other one. */
     boolean isLocked() {
         return lockedRound >= 0;
     }
 
-    /** Returns this state in a step of a round. */
+    /** Returns a copy in the given round and step. */
     VoterState in(int now, Step next) {
         return new VoterState(height, now, next, lockedRound, locked, valid, proposal, prevote, precommit);
     }
 
-    /** Returns this state after a quorum prevoted a block in its round. */
+    /** Returns a copy with a new valid block, and optionally a lock on it. */
     VoterState withValid(ValidBlock block, boolean locks) {
         return new VoterState(
                 height,
@@ -58,7 +59,7 @@ public record VoterState(
                 precommit);
     }
 
-    /** Returns this state after the voter signed a message. */
+    /** Returns a copy that records a signed message. */
     VoterState with(Signed message) {
         return new VoterState(
                 height,
@@ -72,13 +73,13 @@ public record VoterState(
                 message instanceof Vote vote && vote.phase() == Phase.PRECOMMIT ? vote : precommit);
     }
 
-    /** Returns the last vote that the voter signed in a phase; null if it signed none. */
+    /** Returns the last vote signed in a phase, or null. */
     @Nullable
     Vote vote(Phase phase) {
         return phase == Phase.PREVOTE ? prevote : precommit;
     }
 
-    /** Returns what the voter has signed in its round. */
+    /** Returns the messages signed in the current round. */
     List<Signed> signed() {
         List<Signed> signed = new ArrayList<>();
         for (@Nullable Signed message : Arrays.<@Nullable Signed>asList(proposal, prevote, precommit)) {

@@ -1,7 +1,11 @@
 /**
- * How the voters of a swarm agree on one answer that less than a third of the voting weight cannot corrupt.
+ * Tendermint consensus on one block of results.
  *
- * <p>The way in is {@link io.murmur.hierarchical.voting.agreement.Agreement}: one voter's part in agreeing on one block of results.
+ * <p>It is safe while Byzantine voters have less than a third of the weight. Start with
+ * {@link io.murmur.hierarchical.voting.agreement.Agreement}, then read its
+ * {@link io.murmur.hierarchical.voting.agreement.AgreementHost} and the persistent
+ * {@link io.murmur.hierarchical.voting.agreement.VoterState}. {@link io.murmur.hierarchical.voting.agreement.Exchange}
+ * recovers lost messages.
  */
 @NullMarked
 package io.murmur.hierarchical.voting.agreement;

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The part of a store that belongs to one authority. Under a new authority an agent starts without voters or results. It deletes
- * nothing, so an agent that was given the wrong key by mistake finds its votes again.
+ * The records of one authority within a store. Under a new authority an agent starts without voters or results. Nothing
+ * is deleted, so an agent that was given the wrong key by mistake gets its votes back with the right one.
  *
- * <p>The records of an agent's first authority have no prefix, as in release a3b3cb8.
+ * <p>The records of an agent's first authority have no prefix, as in release 0.2.
  */
 public final class AuthorityStore implements DecisionStore {
 
@@ -25,7 +25,7 @@ public final class AuthorityStore implements DecisionStore {
         this.store = store;
     }
 
-    /** Selects the records of an authority, and returns them. */
+    /** Selects and returns the records of an authority. */
     public Map<String, Bytes> open(Bytes authority, SignatureCheck signatures, Hasher hasher) {
         Map<String, Bytes> all = store.kept();
         String own = OF_AUTHORITY + HexFormat.of().formatHex(authority.toArray()) + "/";

@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has been decided: where the next block goes, which questions are closed, and which blocks this agent lacks.
+ * The decided blocks: the next height, the closed questions, and the gaps in this agent's copy.
  *
- * <p>The present voters' certificate is enough for a block, even if earlier blocks are missing. Former voters may still have
- * their keys, so a block of an ended epoch counts only if the block after it names its hash. An agent that took such blocks
- * before it learnt that their epoch had ended rolls them back.
+ * <p>A certificate of the current voters is sufficient for a block, even if earlier blocks are missing. Former voters
+ * may still have their keys, so a block of a past epoch counts only if its successor names its hash. Blocks that the
+ * agent accepted from former voters before it learned that their epoch had ended are rolled back.
  */
 public final class Chain {
 
@@ -37,7 +37,7 @@ public final class Chain {
     private Epoch epoch;
     private VoterSet voters;
     private Set<Long> voterIds;
-    /** The first height without a certificate. */
+    /** The height of the next block. */
     private long height;
 
     private Hash previous = Hash.ZERO;
@@ -46,14 +46,14 @@ public final class Chain {
     private long version;
 
     /**
-     * The effect of a certificate.
+     * The effect of adding a certificate.
      *
-     * @param changes what to store on disk
+     * @param changes the records to persist
      * @param isRollback whether it replaced blocks of former voters
      */
     public record Update(Map<String, Bytes> changes, boolean isRollback) {}
 
-    /** @param first the first epoch of the authority */
+    /** Creates an empty chain that starts with the authority's first epoch. */
     public Chain(Epoch first, DecisionSettings settings, Hasher hasher) {
         this.settings = settings;
         this.hasher = hasher;
@@ -85,7 +85,7 @@ public final class Chain {
         return voterIds.contains(agent);
     }
 
-    /** Goes on with the voters of another epoch. */
+    /** Switches to the voters of another epoch. */
     public void begin(Epoch next) {
         epoch = next;
         voters = next.voterSet();
@@ -100,7 +100,7 @@ public final class Chain {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** Returns the hash of the epoch that the last block names, if this one is over; else {@link Hash#ZERO}. */
+    /** Returns the hash of the next epoch if the last block ends the current one; otherwise {@link Hash#ZERO}. */
     public Hash successor() {
         Block last = block(height - 1);
         return last == null || last.epoch() != epoch.number() ? Hash.ZERO : last.nextEpoch();
@@ -108,7 +108,7 @@ public final class Chain {
 
     // --- blocks ----------------------------------------------------------------------------------------------------
 
-    /** Returns a number that changes with each block and each epoch. */
+    /** Returns a counter that changes with each block and each epoch. */
     public long version() {
         return version;
     }
@@ -133,27 +133,27 @@ public final class Chain {
         return millis;
     }
 
-    /** Returns the certificate of a height; null if it is unknown or no longer kept. */
+    /** Returns the certificate of a height; null if it is unknown or pruned. */
     @Nullable
     public Certificate certificate(long at) {
         return certificates.get(at);
     }
 
-    /** Returns the block of a height; null if it is unknown or no longer kept. */
+    /** Returns the block of a height; null if it is unknown or pruned. */
     @Nullable
     Block block(long at) {
         Certificate certificate = certificates.get(at);
         return certificate == null ? null : certificate.block();
     }
 
-    /** Returns the certificates that are kept, by height. */
+    /** Returns the retained certificates, by height. */
     NavigableMap<Long, Certificate> certificates() {
         return certificates;
     }
 
     /**
-     * Returns the last blocks of this epoch, at most so many, the latest first; null if one of them is not here. Agents that have
-     * them all return the same.
+     * Returns up to {@code most} blocks of this epoch, latest first; null if any is missing. All agents without a gap
+     * return the same list.
      */
     @Nullable
     List<Block> blocks(int most) {
@@ -171,7 +171,7 @@ public final class Chain {
         return blocks;
     }
 
-    /** Returns whether a proposed block follows from the blocks before it. */
+    /** Returns whether a proposed block is a well-formed extension of the chain. */
     public boolean isNext(Block block) {
         return isOfPresentVoters(block)
                 && block.height() == height
@@ -179,19 +179,19 @@ public final class Chain {
                 && block.millis() >= millis
                 && !((block.results().isEmpty() || block.report().bars())
                         && block.nextEpoch().isZero())
-                && block.addsUp(voters);
+                && block.isConsistent(voters);
     }
 
     private boolean isOfPresentVoters(Block block) {
         return block.epoch() == epoch.number() && successor().isZero();
     }
 
-    /** Returns whether the block of this height is missing, although later ones are here. */
+    /** Returns whether a recent block below the last one is missing. */
     public boolean isGap(long at) {
         return at >= recent() && at < height && !certificates.containsKey(at);
     }
 
-    /** Returns whether a decided block would be added, given a genuine certificate. */
+    /** Returns whether the block would be added, given a valid certificate. */
     public boolean accepts(Block block) {
         if (isOfPresentVoters(block)) {
             return isGap(block.height()) || becomesLast(block);
@@ -210,7 +210,7 @@ public final class Chain {
                         || !block.nextEpoch().isZero());
     }
 
-    /** Adds a genuine certificate whose block this chain {@link #accepts}. */
+    /** Adds a verified certificate whose block this chain {@link #accepts}. */
     public Update add(Certificate certificate) {
         Map<String, Bytes> changes = new TreeMap<>();
         Block block = certificate.block();
@@ -234,8 +234,8 @@ public final class Chain {
     }
 
     /**
-     * Returns whether the block before this one is unknown and too old to arrive. What this agent has from before it may be a
-     * fork of former voters, which lacks the true results.
+     * Returns whether the previous block is unknown and too old to arrive. The agent's earlier blocks may then be a
+     * fork by former voters, which lacks the real results.
      */
     private boolean isUnlinked(Block block) {
         long before = block.height() - 1;
@@ -245,7 +245,7 @@ public final class Chain {
                 && !closed.hasAnchor(before, block.previous().prefix());
     }
 
-    /** Removes the blocks from one height to another, both included. Returns whether there were any. */
+    /** Removes the blocks in an inclusive range of heights. Returns false if the range lies beyond the chain. */
     private boolean rollBack(long from, long to, Map<String, Bytes> changes) {
         if (from >= height) {
             return false;
@@ -253,11 +253,11 @@ public final class Chain {
         List.copyOf(certificates.subMap(from, true, to, true).values())
                 .forEach(certificate -> results.remove(certificate.block(), changes));
         closed.remove(from, to, changes);
-        certificates.values().forEach(rest -> closed.add(rest.block(), changes)); // both may have closed a question
+        certificates.values().forEach(rest -> closed.add(rest.block(), changes)); // a remaining block may close the same question
         return true;
     }
 
-    /** Makes a block the last one. A gap that is no longer recent will never be filled. */
+    /** Makes a block the last one. A gap that is no longer recent will never be filled, so it raises the horizon. */
     private void advance(Block block, Map<String, Bytes> changes) {
         long recentBefore = recent();
         height = block.height() + 1;
@@ -290,7 +290,7 @@ public final class Chain {
                 at, next == null ? millis : next.getValue().block().millis());
     }
 
-    /** Removes old results. Returns what to store on disk. */
+    /** Prunes old results. Returns the records to persist. */
     public Map<String, Bytes> trim() {
         Map<String, Bytes> changes = new TreeMap<>();
         results.trim(recent(), changes);
@@ -313,7 +313,7 @@ public final class Chain {
         return closed.horizon();
     }
 
-    /** Returns the position from which this agent knows all results now. */
+    /** Returns the position from which this agent currently knows all results. */
     public ChainPosition complete() {
         return complete;
     }
@@ -324,8 +324,8 @@ public final class Chain {
     }
 
     /**
-     * Returns whether a question was asked after a position, so that no earlier block holds its result. A question for an earlier
-     * authority is older than every position.
+     * Returns whether a question was asked after a position, so that no earlier block can contain its result. A
+     * question from the time of an earlier authority precedes every position.
      */
     public boolean isAfter(QuestionOrigin origin, ChainPosition position) {
         if (origin.height() >= position.height() && isAnchored(origin)) {
@@ -345,29 +345,29 @@ public final class Chain {
                 : origin.anchor() == before.hash().prefix();
     }
 
-    /** Returns the questions that the certificates are about, as far as they are known. */
+    /** Returns the known questions of the retained certificates. */
     Map<Hash, AskedQuestion> questions() {
         return results.questions();
     }
 
-    /** Takes the text of a closed question. Returns what to store on disk. */
+    /** Stores the text of a closed question. Returns the records to persist. */
     public Map<String, Bytes> add(AskedQuestion question) {
         Map<String, Bytes> changes = new TreeMap<>();
         results.add(question, changes);
         return changes;
     }
 
-    /** Loads what was stored before a restart. Returns what to store on disk. */
-    public Map<String, Bytes> recall(Map<String, Bytes> kept) {
+    /** Restores the state persisted before a restart. Returns the records to persist. */
+    public Map<String, Bytes> restore(Map<String, Bytes> records) {
         Map<String, Bytes> changes = new TreeMap<>();
-        results.recall(kept, hasher);
+        results.restore(records, hasher);
         List<Block> stored =
                 certificates.values().stream().map(Certificate::block).toList();
         if (!stored.isEmpty()) {
             height = stored.getLast().height() + 1;
             previous = stored.getLast().hash();
             millis = stored.getLast().millis();
-            closed.recall(kept, stored, changes);
+            closed.restore(records, stored, changes);
             complete = findComplete();
         }
         return changes;

@@ -1,10 +1,10 @@
 package io.murmur.hierarchical.voting.chain;
 
 /**
- * A position in the chain, by height and by time.
+ * A position between two blocks, by height and by time.
  *
- * @param height of the first block after the position
- * @param millis no block before the position has a later time
+ * @param height the height of the first block after the position
+ * @param millis an upper bound for the time of all earlier blocks
  */
 public record ChainPosition(long height, long millis) {
 

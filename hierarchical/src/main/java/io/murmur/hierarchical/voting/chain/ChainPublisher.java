@@ -15,13 +15,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tells the swarm what all voters know: certificates, epochs, evidence. One voter does it at once. The others do it one after
- * another as long as nobody has. An agent that has just lost its vote still does its part: the new voters may wait for it.
+ * Publishes certificates, epochs and evidence as entries. Voters take turns a second apart, and stop once the entry
+ * exists. An agent that has just lost its vote still takes its turn, because the new voters may depend on it.
  */
 public final class ChainPublisher {
     private static final long TURN_NANOS = 1_000_000_000L;
 
-    /** The timer of notices. Those of voters have the numbers above. */
+    /** The publisher's timer. The timers of voters have higher numbers. */
     public static final long TIMER = Timer.token(TimerKinds.DECISIONS, 0);
 
     private final AgentContext local;
@@ -37,31 +37,31 @@ public final class ChainPublisher {
     }
 
     /**
-     * Takes a certificate that is to be told.
+     * Schedules the publication of a certificate.
      *
-     * @param turn how many others tell it before this agent does
+     * @param turn the number of voters whose turn comes before this agent's
      */
     public void certificate(Certificate certificate, int turn) {
-        plan(DecisionNames.certificate(certificate.block()), certificate.encode(), turn);
+        schedule(DecisionNames.certificate(certificate.block()), certificate.encode(), turn);
     }
 
-    /** Takes an epoch that is to be told. */
-    public void epoch(SignedEpoch founding, int turn) {
-        plan(DecisionNames.epoch(founding.epoch()), founding.encode(), turn);
+    /** Schedules the publication of an epoch. */
+    public void epoch(SignedEpoch signedEpoch, int turn) {
+        schedule(DecisionNames.epoch(signedEpoch.epoch()), signedEpoch.encode(), turn);
     }
 
-    /** Takes evidence that is to be told. */
+    /** Schedules the publication of evidence. */
     public void evidence(Evidence evidence, int turn) {
-        plan(DecisionNames.evidence(evidence), evidence.encode(), turn);
+        schedule(DecisionNames.evidence(evidence), evidence.encode(), turn);
     }
 
     /** Schedules the publication of a revocation. */
     void revocation(String name, Revocation revocation, int turn) {
-        plan(name, revocation.encode(), turn);
+        schedule(name, revocation.encode(), turn);
     }
 
-    private void plan(String name, Bytes value, int turn) {
-        if (!isTold(name, value)) {
+    private void schedule(String name, Bytes value, int turn) {
+        if (!isPublished(name, value)) {
             Waiting planned = new Waiting(value, local.nowNanos() + turn * TURN_NANOS);
             if (waiting.putIfAbsent(name, planned) == null && turn == 0) {
                 write(name, planned);
@@ -73,27 +73,27 @@ public final class ChainPublisher {
         local.write(Bytes.of(DecisionNames.key(identity, name)), due.value());
     }
 
-    private boolean isTold(String name, Bytes value) {
-        Entry told = local.state()
+    private boolean isPublished(String name, Bytes value) {
+        Entry published = local.state()
                 .get(
                         Scope.SWARM,
                         DecisionNames.key(identity, name),
                         local.tools().hasher());
-        return told != null && !told.isTombstone() && Bytes.of(told.value()).equals(value);
+        return published != null && !published.isTombstone() && Bytes.of(published.value()).equals(value);
     }
 
-    /** Returns what this agent is to tell under this name, unless another one does; {@link Bytes#NONE} for nothing. */
+    /** Returns the value that is scheduled under a name; {@link Bytes#NONE} if there is none. */
     public Bytes awaited(String name) {
         Waiting planned = waiting.get(name);
         return planned == null ? Bytes.NONE : planned.value();
     }
 
-    /** Takes the news that the state holds a genuine entry of this name. */
+    /** Cancels a publication, because the state contains a valid entry of this name. */
     public void learnt(String name) {
         waiting.remove(name);
     }
 
-    /** Writes what is due. What there was no room for is tried again. */
+    /** Writes the entries that are due. A rejected write is retried on the next timer. */
     public void fire() {
         isTicking = false;
         waiting.forEach((name, each) -> {
@@ -103,7 +103,7 @@ public final class ChainPublisher {
         });
     }
 
-    /** Sets the timer as long as something waits. */
+    /** Sets the timer while any publication is pending. */
     public void settle() {
         if (!isTicking && !waiting.isEmpty()) {
             isTicking = true;
@@ -116,7 +116,7 @@ public final class ChainPublisher {
         }
     }
 
-    /** Returns whether nothing waits to be told. */
+    /** Returns whether no publication is pending. */
     public boolean isDone() {
         return waiting.isEmpty();
     }

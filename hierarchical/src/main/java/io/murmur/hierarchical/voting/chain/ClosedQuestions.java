@@ -14,16 +14,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ids of the questions that have a result, back to a <i>horizon</i>. Before the horizon lie the blocks that this agent
- * missed for good or has forgotten. A question from before the horizon may have a result that the agent does not know.
+ * The ids of closed questions, back to the <i>horizon</i>. Blocks before the horizon were permanently missed or have
+ * been pruned, so a question from before it may have a result that this agent does not know.
  *
- * <p>Methods add what must change on disk to their parameter {@code changes}.
+ * <p>Methods add the records to persist to their parameter {@code changes}.
  */
 final class ClosedQuestions {
 
     private static final String CLOSED = "closed/";
     private static final String HORIZON = "horizon";
-    /** Release a3b3cb8 stores the time of the first block after the missed ones under this name, and no horizon. */
+    /** Release 0.2 stores no horizon. Under this name it stores the time of the first block after a gap. */
     private static final String GAP = "gap";
 
     private static final long NO_ANCHOR = 0;
@@ -34,7 +34,11 @@ final class ClosedQuestions {
     private final TreeMap<Long, OfBlock> blocks = new TreeMap<>();
     private ChainPosition horizon = ChainPosition.START;
 
-    /** @param anchor the first 8 bytes of the block's hash; {@link #NO_ANCHOR} if they were not stored */
+    /**
+     * The questions that one block closed.
+     *
+     * @param anchor the first 8 bytes of the block's hash; {@link #NO_ANCHOR} if they were not stored
+     */
     private record OfBlock(long millis, long anchor, List<Hash> questions) {}
 
     ClosedQuestions(int sizeMax) {
@@ -54,13 +58,13 @@ final class ClosedQuestions {
         return heights.getOrDefault(question, 0L);
     }
 
-    /** Returns whether the hash of the block of a height is known to begin with these 8 bytes. */
+    /** Returns whether the hash of the block at a height is known to start with these 8 bytes. */
     boolean hasAnchor(long height, long anchor) {
         OfBlock block = blocks.get(height);
         return block != null && anchor != NO_ANCHOR && block.anchor() == anchor;
     }
 
-    /** Records the results of a block, and forgets the oldest ones if there are too many. */
+    /** Records the results of a block, and evicts the oldest blocks when over capacity. */
     void add(Block block, Map<String, Bytes> changes) {
         ChainPosition at = new ChainPosition(block.height(), block.millis());
         long anchor = block.hash().prefix();
@@ -90,7 +94,7 @@ final class ClosedQuestions {
         return true;
     }
 
-    /** Removes the results of the blocks from one height to another, both included. */
+    /** Removes the results of the blocks in an inclusive range of heights. */
     void remove(long from, long to, Map<String, Bytes> changes) {
         Map<Long, OfBlock> removed = blocks.subMap(from, true, to, true);
         for (OfBlock block : removed.values()) {
@@ -115,17 +119,17 @@ final class ClosedQuestions {
     }
 
     /**
-     * Loads what was stored before a restart. Release a3b3cb8 stores ids without heights:
-     * those that no stored block has count as closed just before these.
+     * Restores the state persisted before a restart. Release 0.2 stores ids without heights; those in no stored block
+     * count as closed just before the first one.
      *
-     * @param stored the stored blocks, the oldest first; at least one
+     * @param stored the stored blocks, oldest first; at least one
      */
-    void recall(Map<String, Bytes> kept, List<Block> stored, Map<String, Bytes> changes) {
+    void restore(Map<String, Bytes> records, List<Block> stored, Map<String, Bytes> changes) {
         Map<Hash, ChainPosition> known = new HashMap<>();
         stored.forEach(block -> block.results().forEach(result -> known.put(result.question(), position(block))));
         ChainPosition earlier = new ChainPosition(
                 stored.getFirst().height() - 1, stored.getFirst().millis());
-        kept.forEach((name, bytes) -> {
+        records.forEach((name, bytes) -> {
             if (name.startsWith(CLOSED)) {
                 Hash question = Hash.parse(name.substring(CLOSED.length()));
                 boolean hasAnchor = bytes.length() == POSITION_BYTES + Long.BYTES;
@@ -140,13 +144,13 @@ final class ClosedQuestions {
                         hasAnchor ? new RecordReader(bytes.part(POSITION_BYTES, Long.BYTES)).u64() : NO_ANCHOR);
             }
         });
-        ChainPosition before = decode(kept.getOrDefault(HORIZON, Bytes.NONE));
+        ChainPosition before = decode(records.getOrDefault(HORIZON, Bytes.NONE));
         if (before != null) {
             horizon = before;
-        } else if (heights.size() >= sizeMax) { // that release forgets ids in any order
+        } else if (heights.size() >= sizeMax) { // release 0.2 evicts ids in any order
             raiseHorizon(position(stored.getFirst()), changes);
         }
-        Bytes gap = kept.get(GAP);
+        Bytes gap = records.get(GAP);
         if (gap != null) {
             long gapMillis = new RecordReader(gap).u64();
             raiseHorizon(afterGap(stored, gapMillis), changes);

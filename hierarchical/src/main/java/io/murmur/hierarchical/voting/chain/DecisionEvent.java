@@ -5,53 +5,53 @@ import io.murmur.hierarchical.voting.proof.Evidence;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 
-/** What an agent does to decide with others, as its host observes it. */
+/** A voting event that an agent reports to its host. */
 public sealed interface DecisionEvent extends Event.Extended {
     /**
-     * The agent learnt of an epoch, and counts votes by it from now on.
+     * The agent entered an epoch.
      *
-     * @param voters how many have a vote
-     * @param isVoter whether this agent has one
-     * @param wasVoter whether it had one in the epoch before
+     * @param voters the number of voters with a vote
+     * @param isVoter whether this agent has a vote
+     * @param wasVoter whether it had one in the previous epoch
      */
     record EpochBegan(int number, int voters, boolean isVoter, boolean wasVoter) implements DecisionEvent {}
 
-    /** The agent learnt of a question. */
+    /** The agent opened a question. */
     record Asked(Hash question, long author) implements DecisionEvent {}
 
-    /** This agent voted. */
+    /** The agent cast a ballot. */
     record Voted(Hash question, int choice) implements DecisionEvent {}
 
-    /** A question has its result. */
+    /** The agent learned a question's result. */
     record Decided(QuestionResult result, long height, int round) implements DecisionEvent {}
 
     /**
-     * This agent agreed with other voters on a block.
+     * The agent decided a block as a voter.
      *
-     * @param durationNanos since it took part
+     * @param durationNanos the time since it joined the agreement
      */
     record Agreed(long height, int round, long durationNanos) implements DecisionEvent {}
 
-    /** A round of an agreement ended without a decision. */
+    /** A round ended without a decision. */
     record RoundFailed(long height, int round) implements DecisionEvent {}
 
     /**
-     * The agent learnt of evidence against a voter.
+     * The agent learned of evidence against a voter.
      *
-     * @param voter the id of that agent
+     * @param voter that voter's agent id
      */
     record Contradicted(Evidence.Lie lie, long voter) implements DecisionEvent {}
 
-    /** A message was refused and changed nothing. */
+    /** The agent rejected a message, which had no effect. */
     record Refused(long from, Reason reason) implements DecisionEvent {}
 
-    /** Why a message is refused. */
+    /** Why a message was rejected. */
     enum Reason {
-        /** The bytes are not a message. */
+        /** The message cannot be decoded, or names a choice that does not exist. */
         MALFORMED,
-        /** The signature is not that of the voter that the message names. */
+        /** The signature does not match the voter that the message names. */
         FORGED,
-        /** The message names a voter that there is not. */
+        /** The message names a voter outside the voter set. */
         STRANGER
     }
 }

@@ -8,45 +8,42 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.OwnedKey;
 import java.nio.charset.StandardCharsets;
 
-/** The names of the entries by which an agent tells the swarm about decisions. Each is under the agent's own key. */
+/** The names of the entries that voting publishes. Each entry is under its writer's owned key. */
 public final class DecisionNames {
-    /** An epoch; the rest of the name is its number, and the beginning of its hash: the authority may name others before it begins. */
+    /** An epoch, followed by its number and a prefix of its hash: the authority may sign several for one number. */
     public static final String EPOCH = "murmur/epoch/";
 
-    /** A question; the rest of the name is its {@link QuestionOrigin}, and what its author adds. */
+    /** A question, followed by its {@link QuestionOrigin} and a suffix that the author chooses. */
     public static final String QUESTION = "murmur/question/";
 
-    /** A certificate; the rest of the name is its height. */
+    /** A certificate, followed by its height. */
     public static final String CERTIFICATE = "murmur/certificate/";
 
-    /** A voter's {@link OpenList}; the rest of the name is the number of the part. */
+    /** A voter's {@link OpenList}, followed by the number of the part. */
     public static final String OPEN = "murmur/open/";
 
-    /** Evidence against a voter; the rest of the name is an epoch and the voter's number in it. */
+    /** Evidence, followed by the epoch's number and the accused voter's index. */
     public static final String EVIDENCE = "murmur/evidence/";
 
-    /** The address of a voter, for those of other groups. */
+    /** A voter's address, for voters in other groups. */
     public static final String VOTER = "murmur/voter";
 
-    /** The passport of the agent that the key belongs to. */
+    /** The passport of the key's owner. */
     static final String PASSPORT = "murmur/passport";
 
-    /** A revocation, signed by the authority; the rest of the name is the id of the agent that it is about. */
+    /** A revocation signed by the authority, followed by the revoked agent's id. */
     public static final String REVOCATION = "murmur/revocation/";
 
     private DecisionNames() {}
 
-    /** Returns the name of an entry with an epoch. */
     public static String epoch(Epoch epoch) {
         return EPOCH + epoch.number() + "/" + epoch.hash().hex().substring(0, 16);
     }
 
-    /** Returns the name of an entry with the certificate of a block. */
     public static String certificate(Block block) {
         return CERTIFICATE + block.height();
     }
 
-    /** Returns the name of an entry with evidence. */
     public static String evidence(Evidence evidence) {
         return EVIDENCE + evidence.epoch() + "/" + evidence.voter();
     }
@@ -56,7 +53,7 @@ public final class DecisionNames {
         return new String(OwnedKey.name(entry.keyBytes()), StandardCharsets.UTF_8);
     }
 
-    /** Returns the key of this name that belongs to an agent. */
+    /** Returns an agent's owned key for a name. */
     public static byte[] key(Hash identity, String name) {
         return OwnedKey.of(identity, name.getBytes(StandardCharsets.UTF_8));
     }

@@ -4,33 +4,33 @@ import io.murmur.hierarchical.voting.agreement.AgreementSettings;
 import io.murmur.hierarchical.voting.agreement.Block;
 
 /**
- * How fast an agent decides with others, and how much it remembers. All agents of a swarm need the same {@code blocksKept}.
+ * The timing and retention of voting. All agents of a swarm need the same {@code blocksKept}.
  *
- * @param agreement how long a voter waits in a round
- * @param askNanos between two questions for lost messages while the voters agree on a block
- * @param lookNanos between two questions for lost ballots while a question is open
- * @param clockMillis how far the time of a block may be from the voter's own clock
- * @param blocksKept how many of the last blocks have their certificates in the state
- * @param closedMax how many ids of closed questions an agent remembers
+ * @param agreement the consensus timeouts
+ * @param askNanos the interval between retransmission requests during an agreement
+ * @param lookNanos the interval between requests for missing ballots while a question is open
+ * @param clockMillis the maximum difference between a block's time and the voter's clock
+ * @param blocksKept the number of recent blocks whose certificates stay in the state
+ * @param closedMax the number of ids of closed questions that an agent retains
  */
 public record DecisionSettings(
         AgreementSettings agreement, long askNanos, long lookNanos, long clockMillis, int blocksKept, int closedMax) {
 
-    /** For a local network. */
+    /** The settings for a local network. */
     public static final DecisionSettings LOCAL =
             new DecisionSettings(AgreementSettings.LOCAL, 50_000_000, 1_000_000_000, 10_000, 256, 20_000);
 
     private static final int BLOCKS_KEPT_MIN = 5;
 
-    /** @throws IllegalArgumentException if an agent would forget results of the blocks that it keeps */
+    /** Requires a minimum of blocks, and capacity for the ids of all their results. */
     public DecisionSettings {
         if (blocksKept < BLOCKS_KEPT_MIN || closedMax < blocksKept * Block.RESULTS_MAX) {
             throw new IllegalArgumentException(
-                    "expected at least " + BLOCKS_KEPT_MIN + " blocks, and room for all their results");
+                    "expected at least " + BLOCKS_KEPT_MIN + " blocks, and capacity for all their results");
         }
     }
 
-    /** Returns these settings with other limits on memory, which a simulation reaches sooner. */
+    /** Returns a copy with other retention limits, so that a simulation reaches them sooner. */
     public DecisionSettings withRetention(int blocks, int closed) {
         return new DecisionSettings(agreement, askNanos, lookNanos, clockMillis, blocks, closed);
     }

@@ -3,19 +3,19 @@ package io.murmur.hierarchical.voting.chain;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Map;
 
-/** Where a host keeps what an agent must not forget of its votes, even if it crashes. */
+/** Durable storage for an agent's votes and results, as named records. */
 public interface DecisionStore {
-    /** Returns all that is kept, by name. */
+    /** Returns all records, by name. */
     Map<String, Bytes> kept();
 
     /**
-     * Keeps these under their names, all or none. {@link Bytes#NONE} removes what is there.
+     * Writes records atomically. {@link Bytes#NONE} deletes a record.
      *
-     * @return whether they are durable now. If not, the agent does not send what depends on them
+     * @return whether they are durable. If not, the agent must not send messages that depend on them
      */
     boolean keep(Map<String, Bytes> changes);
 
-    /** Keeps these a little later. Nothing depends on them: the swarm knows them too. */
+    /** Writes records without waiting for durability, for data that can be recovered from the swarm. */
     default void keepSoon(Map<String, Bytes> changes) {
         boolean _ = keep(changes);
     }

@@ -22,14 +22,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent knows of questions and results at one moment.
+ * An immutable snapshot of an agent's epochs, questions and results.
  *
- * @param epochs all that have begun, by number; empty as long as the agent knows of none
- * @param self the agent's number among the voters of the last one, or -1
- * @param open the questions without a result, the oldest first
- * @param certificates the last ones, by height
- * @param closed the questions that they decide, by id, as far as the agent knows their text
- * @param evidence the last against each voter, by its public key
+ * @param epochs all epochs that have started, by number; empty until the first is known
+ * @param self the agent's index in the current voter set, or -1
+ * @param open the open questions, oldest first
+ * @param certificates the retained certificates, by height
+ * @param closed the questions that those certificates close, by id, where the text is known
+ * @param evidence the latest evidence against each voter, by public key
  */
 public record DecisionView(
         NavigableMap<Integer, BegunEpoch> epochs,
@@ -38,7 +38,7 @@ public record DecisionView(
         Map<Long, Certificate> certificates,
         Map<Hash, AskedQuestion> closed,
         Map<Bytes, Evidence> evidence) {
-    /** Of an agent that knows nothing of decisions. */
+    /** The view of an agent that knows no epoch. */
     public static final DecisionView NONE = new DecisionView(
             Collections.emptyNavigableMap(),
             -1,
@@ -48,47 +48,47 @@ public record DecisionView(
             Collections.emptyMap());
 
     /**
-     * A question without a result.
+     * An open question and its current tally.
      *
-     * @param weights how much weight each choice has by the ballots that are here
-     * @param answer of this agent; 0 for none
+     * @param weights the weight of each choice, by the ballots received
+     * @param answer this agent's choice; 0 for none
      */
     public record Poll(AskedQuestion asked, List<Long> weights, int answer) {
-        /** Returns whether only the agreement is awaited: the question has ended, or a choice has a quorum. */
+        /** Returns whether only the agreement is outstanding: the deadline has passed, or a choice has a quorum. */
         public boolean isDue(VoterSet voters, long nowMillis) {
             return asked.question().endMillis() <= nowMillis || weights.stream().anyMatch(voters::decides);
         }
     }
 
-    /** Returns the epoch that the agent is in; null as long as it knows of none. */
+    /** Returns the current epoch; null until the first is known. */
     public @Nullable SignedEpoch founding() {
         return epochs.isEmpty() ? null : epochs.lastEntry().getValue().founding();
     }
 
-    /** Returns the last epoch in which the authority named the voters; null as long as the agent knows of none. */
+    /** Returns the last epoch in which the authority named the voters; null until the first is known. */
     public @Nullable Epoch named() {
         SignedEpoch now = founding();
         BegunEpoch named = now == null ? null : epochs.get(now.epoch().naming() * Epoch.CHANGES_MAX);
         return named == null ? null : named.founding().epoch();
     }
 
-    /** Returns what proves an epoch to a stranger; null if the agent does not know all of it. */
+    /** Returns the proof of an epoch for a third party; null if this agent lacks part of it. */
     public @Nullable EpochTrail trail(int number) {
         return EpochTrail.to(number, epochs);
     }
 
-    public static DecisionView of(Epochs epochs, Chain chain, Questions questions, EvidencePool accusations, int self) {
+    public static DecisionView of(Epochs epochs, Chain chain, Questions questions, EvidencePool evidencePool, int self) {
         List<Poll> open = new ArrayList<>();
         for (OpenQuestion question : questions.shown()) {
             open.add(poll(question, chain.voters(), self));
         }
         return new DecisionView(
-                Collections.unmodifiableNavigableMap(new TreeMap<>(epochs.begun())),
+                Collections.unmodifiableNavigableMap(new TreeMap<>(epochs.started())),
                 self,
                 List.copyOf(open),
                 new TreeMap<>(chain.certificates()),
                 Collections.unmodifiableMap(new LinkedHashMap<>(chain.questions())),
-                Collections.unmodifiableMap(new LinkedHashMap<>(accusations.latest())));
+                Collections.unmodifiableMap(new LinkedHashMap<>(evidencePool.latest())));
     }
 
     private static Poll poll(OpenQuestion question, VoterSet voters, int self) {

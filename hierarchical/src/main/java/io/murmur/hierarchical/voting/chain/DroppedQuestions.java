@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The entries of open questions that clock repair removed from the state. Only the author can write one again. They are stored, so
- * that voters which restart while the author is down still know the question.
+ * The entries of open questions that clock repair removed from the state. Only the author can rewrite one, so they are
+ * persisted for voters that restart while the author is down.
  */
 public final class DroppedQuestions {
     private static final String DROPPED = "dropped/";
@@ -25,9 +25,9 @@ public final class DroppedQuestions {
         this.store = store;
     }
 
-    /** Loads what was stored before a restart. */
-    public void recall(Map<String, Bytes> kept) {
-        kept.forEach((name, bytes) -> {
+    /** Restores the entries persisted before a restart. */
+    public void restore(Map<String, Bytes> records) {
+        records.forEach((name, bytes) -> {
             if (name.startsWith(DROPPED) && decode(bytes) instanceof Entry.Decoding.Decoded(Entry entry)) {
                 byKey.put(Bytes.of(entry.keyBytes()), entry);
             }
@@ -57,7 +57,7 @@ public final class DroppedQuestions {
         }
     }
 
-    /** Removes the entries whose keys are no longer those of open questions. */
+    /** Removes the entries of questions that are no longer open. */
     public void retain(Predicate<Bytes> isOpen) {
         List.copyOf(byKey.keySet()).stream().filter(isOpen.negate()).forEach(this::remove);
     }

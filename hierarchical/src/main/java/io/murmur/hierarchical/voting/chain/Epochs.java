@@ -19,46 +19,46 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The epochs of a swarm, one after another. The authority signs those in which it names voters. The first begins when an agent
- * learns of it. A later one begins behind the block that names it, so that at no time two sets of voters decide.
+ * The sequence of epochs. The authority signs those in which it names voters. The first starts when the agent learns of
+ * it. Each later one starts after the block that names it, so two voter sets never decide at the same time.
  */
 public final class Epochs {
-    /** The most that the authority may have signed for later. */
+    /** The maximum number of known epochs that have not started. */
     private static final int WAITING_MAX = 1_024;
 
     private static final String EPOCH = "epoch/";
     private static final String BEGUN = "begun/";
     private static final int CERTIFICATE_BYTES_MAX = 0xFFFF;
 
-    /** Those that the authority signed, or that have begun. */
+    /** Epochs that the authority signed or that a block names. */
     private final Map<Hash, SignedEpoch> known = new LinkedHashMap<>();
 
-    private final TreeMap<Integer, BegunEpoch> begun = new TreeMap<>();
+    private final TreeMap<Integer, BegunEpoch> started = new TreeMap<>();
 
-    /** Goes on where the agent was before a restart. */
-    public void recall(Map<String, Bytes> kept, Hasher hasher) {
-        kept.forEach((name, bytes) -> {
-            SignedEpoch founding = name.startsWith(EPOCH) ? SignedEpoch.read(bytes, hasher) : null;
-            if (founding != null) {
-                known.put(founding.epoch().hash(), founding);
+    /** Restores the state persisted before a restart. */
+    public void restore(Map<String, Bytes> records, Hasher hasher) {
+        records.forEach((name, bytes) -> {
+            SignedEpoch signedEpoch = name.startsWith(EPOCH) ? SignedEpoch.read(bytes, hasher) : null;
+            if (signedEpoch != null) {
+                known.put(signedEpoch.epoch().hash(), signedEpoch);
             }
         });
-        kept.forEach((name, bytes) -> {
+        records.forEach((name, bytes) -> {
             if (name.startsWith(BEGUN)) {
                 RecordReader from = new RecordReader(bytes);
-                SignedEpoch founding = known.get(from.hash());
+                SignedEpoch signedEpoch = known.get(from.hash());
                 Bytes certificate = from.sized(CERTIFICATE_BYTES_MAX);
-                if (founding != null && from.isWhole()) {
-                    begun.put(
-                            founding.epoch().number(), new BegunEpoch(founding, Certificate.read(certificate, hasher)));
+                if (signedEpoch != null && from.isWhole()) {
+                    started.put(
+                            signedEpoch.epoch().number(), new BegunEpoch(signedEpoch, Certificate.read(certificate, hasher)));
                 }
             }
         });
     }
 
-    /** Returns the earliest signed epoch among stored records, or null. Its signature says which authority the records belong to. */
-    static @Nullable SignedEpoch first(Map<String, Bytes> kept, Hasher hasher) {
-        return kept.entrySet().stream()
+    /** Returns the earliest signed epoch in the records, or null. Its signature identifies the records' authority. */
+    static @Nullable SignedEpoch first(Map<String, Bytes> records, Hasher hasher) {
+        return records.entrySet().stream()
                 .filter(each -> each.getKey().startsWith(EPOCH))
                 .map(each -> SignedEpoch.read(each.getValue(), hasher))
                 .filter(Objects::nonNull)
@@ -67,62 +67,59 @@ public final class Epochs {
                 .orElse(null);
     }
 
-    /** Returns the certificate of the block that ended an epoch; null if the next one has not begun. */
+    /** Returns the certificate of the block that ended an epoch; null until the next epoch starts. */
     @Nullable
     public Certificate lastOf(int number) {
-        Map.Entry<Integer, BegunEpoch> next = begun.higherEntry(number);
+        Map.Entry<Integer, BegunEpoch> next = started.higherEntry(number);
         return next == null ? null : next.getValue().namedBy();
     }
 
-    /** Returns the epoch that the agent is in, or null. */
+    /** Returns the current epoch, or null. */
     @Nullable
     public SignedEpoch current() {
-        return begun.isEmpty() ? null : begun.lastEntry().getValue().founding();
+        return started.isEmpty() ? null : started.lastEntry().getValue().founding();
     }
 
-    /** Returns the epoch with this hash if the agent has heard of it, or null. */
+    /** Returns the known epoch with this hash, or null. */
     @Nullable
     public SignedEpoch get(Hash hash) {
         return known.get(hash);
     }
 
     /**
-     * Takes an epoch that the authority signed, or that a block names.
+     * Adds an epoch that the authority signed or that a block names.
      *
-     * @return what to keep of it on disk; nothing if the agent knew it
+     * @return the records to persist; empty if nothing changed
      */
-    public Map<String, Bytes> learn(SignedEpoch founding) {
-        Epoch epoch = founding.epoch();
+    public Map<String, Bytes> learn(SignedEpoch signedEpoch) {
+        Epoch epoch = signedEpoch.epoch();
         SignedEpoch before = known.get(epoch.hash());
-        if (before == null ? known.size() - begun.size() >= WAITING_MAX : before.isSigned() || !founding.isSigned()) {
+        if (before == null ? known.size() - started.size() >= WAITING_MAX : before.isSigned() || !signedEpoch.isSigned()) {
             return Collections.emptyMap();
         }
-        known.put(epoch.hash(), founding);
-        begun.computeIfPresent(
+        known.put(epoch.hash(), signedEpoch);
+        started.computeIfPresent(
                 epoch.number(),
-                (_, each) -> each.founding().equals(before) ? new BegunEpoch(founding, each.namedBy()) : each);
-        return Collections.singletonMap(EPOCH + epoch.hash().hex(), founding.encode());
+                (_, each) -> each.founding().equals(before) ? new BegunEpoch(signedEpoch, each.namedBy()) : each);
+        return Collections.singletonMap(EPOCH + epoch.hash().hex(), signedEpoch.encode());
     }
 
     /**
-     * Begins an epoch that the agent has learnt.
+     * Starts a known epoch.
      *
      * @param namedBy the certificate of the block that names it, or null
-     * @return what to keep of it on disk
+     * @return the records to persist
      */
-    public Map<String, Bytes> begin(SignedEpoch founding, @Nullable Certificate namedBy) {
-        Epoch epoch = founding.epoch();
-        begun.put(epoch.number(), new BegunEpoch(founding, namedBy));
+    public Map<String, Bytes> begin(SignedEpoch signedEpoch, @Nullable Certificate namedBy) {
+        Epoch epoch = signedEpoch.epoch();
+        started.put(epoch.number(), new BegunEpoch(signedEpoch, namedBy));
         Bytes certificate = namedBy == null ? Bytes.NONE : namedBy.encode();
         return Collections.singletonMap(
                 BEGUN + epoch.number(),
                 new RecordWriter().hash(epoch.hash()).sized(certificate).toBytes());
     }
 
-    /**
-     * Returns the voters that the authority wants in the place of the present ones, or null. Of several the ones that it named last
-     * count.
-     */
+    /** Returns the latest epoch that the authority has signed to replace the current voters, or null. */
     @Nullable
     SignedEpoch next() {
         return known.values().stream()
@@ -132,27 +129,27 @@ public final class Epochs {
                 .orElse(null);
     }
 
-    /** Returns whether the authority has signed an epoch that may come next, even if it has signed a later one. */
+    /** Returns whether a signed epoch may come next, even if the authority has signed a later one. */
     boolean mayFollow(Hash hash) {
-        SignedEpoch founding = known.get(hash);
-        return founding != null && replacesPresent(founding);
+        SignedEpoch signedEpoch = known.get(hash);
+        return signedEpoch != null && replacesPresent(signedEpoch);
     }
 
-    private boolean replacesPresent(SignedEpoch founding) {
+    private boolean replacesPresent(SignedEpoch signedEpoch) {
         SignedEpoch now = current();
-        BegunEpoch named = now == null ? null : begun.get(now.epoch().naming() * Epoch.CHANGES_MAX);
-        return named != null && founding.epoch().replaces(named.founding().epoch());
+        BegunEpoch named = now == null ? null : started.get(now.epoch().naming() * Epoch.CHANGES_MAX);
+        return named != null && signedEpoch.epoch().replaces(named.founding().epoch());
     }
 
-    /** Returns the epoch with this number, if it has begun; else null. */
+    /** Returns the epoch with this number; null unless it has started. */
     @Nullable
     public SignedEpoch of(int number) {
-        BegunEpoch found = begun.get(number);
+        BegunEpoch found = started.get(number);
         return found == null ? null : found.founding();
     }
 
-    /** Returns all epochs that have begun, by number. */
-    public NavigableMap<Integer, BegunEpoch> begun() {
-        return begun;
+    /** Returns all epochs that have started, by number. */
+    public NavigableMap<Integer, BegunEpoch> started() {
+        return started;
     }
 }

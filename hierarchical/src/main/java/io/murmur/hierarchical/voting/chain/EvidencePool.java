@@ -11,9 +11,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The evidence against voters that an agent has checked. One piece for each voter is enough. */
+/** Verified evidence of equivocation. One piece per voter is sufficient. */
 public final class EvidencePool {
-    /** Behind so many the oldest is dropped. */
+    /** The capacity. Beyond it the oldest evidence is evicted. */
     private static final int KNOWN_MAX = 1_024;
 
     private final SignatureCheck signatures;
@@ -26,10 +26,10 @@ public final class EvidencePool {
     }
 
     /**
-     * Takes evidence.
+     * Verifies and adds evidence.
      *
-     * @param of the epoch that it is about
-     * @return whether it is genuine, and newer than all against this voter
+     * @param of the epoch of the equivocation
+     * @return whether it is valid, and from a later epoch than the known evidence against that voter
      */
     public boolean add(Evidence evidence, Epoch of) {
         if (evidence.voter() >= of.voters().size()) {
@@ -47,13 +47,13 @@ public final class EvidencePool {
         return true;
     }
 
-    /** Returns whether evidence against a voter matters in an epoch. If not, it cost the voter its vote already. */
+    /** Returns whether a voter of an epoch has evidence against it that has not yet cost it its vote. */
     public boolean isOpen(Bytes key, Epoch epoch) {
         int voter = epoch.voter(key);
         return voter >= 0 && against(epoch).get(voter);
     }
 
-    /** Returns the voters of an epoch that are to lose their votes: those with a vote, and evidence that is not settled yet. */
+    /** Returns the voters to bar: those with a vote and with unpunished evidence against them. */
     BitSet against(Epoch epoch) {
         BitSet accused = new BitSet();
         for (int voter = 0; voter < epoch.voters().size(); voter++) {
@@ -68,7 +68,7 @@ public final class EvidencePool {
         return accused;
     }
 
-    /** Returns the evidence, by the public key of the voter. */
+    /** Returns the evidence, by the voter's public key. */
     Map<Bytes, Evidence> latest() {
         return Collections.unmodifiableMap(latest);
     }

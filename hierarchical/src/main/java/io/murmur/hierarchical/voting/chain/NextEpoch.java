@@ -14,17 +14,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which epoch may come next, as one agent sees it: one with other voters, if the authority names them, or else one in which the
- * weights follow from the chain.
+ * Proposes and validates the next epoch: a new voter set if the authority has signed one, and otherwise new weights
+ * derived from the chain.
  */
 public final class NextEpoch {
     private final Chain chain;
     private final Epochs epochs;
-    private final EvidencePool accusations;
+    private final EvidencePool evidencePool;
     private final Passports passports;
     private final Hasher hasher;
 
-    /** What was derived last: a voter judges one block again and again until it has all that it needs. */
+    /** Caches the last derivation, because a pending block is evaluated repeatedly. */
     private @Nullable Derived last;
 
     private record Derived(
@@ -34,34 +34,29 @@ public final class NextEpoch {
             @Nullable Epoch epoch) {}
 
     /**
-     * What a block says about voters.
+     * The part of a new block that concerns the voter set.
      *
-     * @param next the epoch that it names, or null
+     * @param next the epoch that the block names, or null
      */
     public record Plan(VoterReport report, @Nullable Epoch next) {
-        /** Returns what the block names. */
+        /** Returns the hash of the next epoch; {@link Hash#ZERO} for none. */
         public Hash hash() {
             return next == null ? Hash.ZERO : next.hash();
         }
     }
 
-    /**
-     * The view of an agent.
-     *
-     * @param passports says which voters the authority has revoked
-     */
-    public NextEpoch(Chain chain, Epochs epochs, EvidencePool accusations, Passports passports, Hasher hasher) {
+    public NextEpoch(Chain chain, Epochs epochs, EvidencePool evidencePool, Passports passports, Hasher hasher) {
         this.chain = chain;
         this.epochs = epochs;
-        this.accusations = accusations;
+        this.evidencePool = evidencePool;
         this.passports = passports;
         this.hasher = hasher;
     }
 
     /**
-     * Returns what a new block should say.
+     * Returns the report and the next epoch for a new block.
      *
-     * @param heard the voters that the proposer heard of late
+     * @param heard the voters that the proposer recently heard from
      */
     public Plan plan(int proposer, BitSet heard, long millis) {
         SignedEpoch named = epochs.next();
@@ -69,17 +64,17 @@ public final class NextEpoch {
         if (named != null) {
             return new Plan(plain, named.epoch());
         }
-        VoterReport barring = new VoterReport(proposer, heard, accusations.against(chain.epoch()), revoked());
+        VoterReport barring = new VoterReport(proposer, heard, evidencePool.against(chain.epoch()), revoked());
         Epoch next = derived(barring, millis);
         return next == null && barring.bars() ? new Plan(plain, derived(plain, millis)) : new Plan(barring, next);
     }
 
-    /** Returns whether voters are to be replaced, or to lose their votes. That is worth a block without results. */
+    /** Returns whether voters must be replaced or barred, which justifies a block without results. */
     public boolean isUrgent(long millis) {
         if (epochs.next() != null) {
             return true;
         }
-        VoterReport barring = new VoterReport(0, new BitSet(), accusations.against(chain.epoch()), revoked());
+        VoterReport barring = new VoterReport(0, new BitSet(), evidencePool.against(chain.epoch()), revoked());
         return barring.bars() && derived(barring, millis) != null;
     }
 
@@ -98,7 +93,7 @@ public final class NextEpoch {
         return revoked;
     }
 
-    /** Returns the epoch that follows from the chain and a report; null if none is due, or if blocks are not here. */
+    /** Derives the next epoch from the chain and a report; null if none is due or blocks are missing. */
     private @Nullable Epoch derived(VoterReport report, long millis) {
         Derived before = last;
         if (before != null
@@ -117,12 +112,12 @@ public final class NextEpoch {
         if (blocks == null) {
             return null;
         }
-        Reweighting succession = new Reweighting(chain.epoch(), blocks, hasher);
-        Epoch next = succession.next(report, millis);
-        return next != null && succession.isDue(report, next) ? next : null;
+        Reweighting reweighting = new Reweighting(chain.epoch(), blocks, hasher);
+        Epoch next = reweighting.next(report, millis);
+        return next != null && reweighting.isDue(report, next) ? next : null;
     }
 
-    /** Judges what a proposed block says about voters. */
+    /** Evaluates the report and the next epoch of a proposed block. */
     public Judgement judge(Block block) {
         VoterReport report = block.report();
         if (block.nextEpoch().isZero()) {
@@ -131,19 +126,19 @@ public final class NextEpoch {
         if (epochs.mayFollow(block.nextEpoch())) {
             return report.bars() ? Judgement.REFUSED : Judgement.ACCEPTED;
         }
-        // evidence, or the word of the authority, may still be on its way
+        // the evidence, revocation or signed epoch may still be in transit
         return isProven(report) && after(block) != null ? Judgement.ACCEPTED : Judgement.UNDECIDED;
     }
 
     private boolean isProven(VoterReport report) {
         BitSet unproven = (BitSet) report.accused().clone();
-        unproven.andNot(accusations.against(chain.epoch()));
+        unproven.andNot(evidencePool.against(chain.epoch()));
         BitSet unknown = (BitSet) report.revoked().clone();
         unknown.andNot(revoked());
         return unproven.isEmpty() && unknown.isEmpty();
     }
 
-    /** Returns the epoch that a block names if it follows from the chain up to there; else null. */
+    /** Returns the epoch that a block names, if it can be derived from the chain; otherwise null. */
     @Nullable
     public Epoch after(Block block) {
         Epoch next = derived(block.report(), block.millis());

@@ -7,10 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Deletes what this agent told about old blocks: its questions, and the certificates that it published. Without that the state
- * would grow with each decision.
- */
+/** Deletes this agent's questions, certificates and evidence once their blocks are old, which bounds the state. */
 public final class OldEntries {
     private final AgentContext local;
     private final TreeMap<Long, Set<Bytes>> keys = new TreeMap<>();
@@ -20,27 +17,27 @@ public final class OldEntries {
         this.local = local;
     }
 
-    /** Takes the key of an entry of this agent that tells about the block of a height. */
+    /** Registers one of this agent's entries for deletion with the block of a height. */
     public void add(long height, Bytes key) {
         if (known.add(key)) {
             keys.computeIfAbsent(height, _ -> new HashSet<>()).add(key);
         }
     }
 
-    /** Takes the news that a question is closed. Its author deletes it later. */
+    /** Registers a closed question for deletion, if this agent is its author. */
     public void closed(AskedQuestion question, long height) {
         if (question.author() == local.id()) {
             add(height, question.key());
         }
     }
 
-    /** Forgets all keys, since the heights that they belong to have changed. */
+    /** Clears all registrations, because a rollback has changed their heights. */
     public void clear() {
         keys.clear();
         known.clear();
     }
 
-    /** Deletes all entries about blocks below a height. */
+    /** Deletes the entries registered below a height. */
     public void delete(long below) {
         while (!keys.isEmpty() && keys.firstKey() < below) {
             for (Bytes key : keys.pollFirstEntry().getValue()) {

@@ -8,18 +8,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A voter's statement that some questions have no result up to and including a block. It is an entry under the voter's own key,
- * so the entry's seal is its signature.
+ * A voter's statement that some questions have no result up to and including a block. It is an entry under the voter's
+ * owned key, so the entry's seal authenticates it.
  *
  * @param epoch the number of the block's epoch
- * @param voter the writer's number in that epoch
- * @param height of the block
- * @param block its hash, so that the statement says nothing about another chain
- * @param questions their ids
+ * @param voter the writer's index in that epoch
+ * @param height the block's height
+ * @param block the block's hash, which binds the statement to one chain
+ * @param questions the questions' ids
  */
 public record OpenList(int epoch, int voter, long height, Hash block, List<Hash> questions) {
 
-    /** The most ids of one entry. */
+    /** The maximum number of ids in one entry. */
     static final int QUESTIONS_MAX = 256;
 
     private static final int FORMAT = 1;
@@ -32,7 +32,7 @@ public record OpenList(int epoch, int voter, long height, Hash block, List<Hash>
         return to.toBytes();
     }
 
-    /** Reads a list; null if the bytes are none. */
+    /** Decodes a list; null if the bytes are malformed. */
     static @Nullable OpenList read(Bytes bytes) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);

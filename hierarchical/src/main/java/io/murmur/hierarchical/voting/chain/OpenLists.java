@@ -21,15 +21,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The voters' lists of old questions that are still open. An agent that missed or forgot blocks cannot tell whether an old
- * question has a result. It believes voters with more than a third of the weight, since one of them is honest.
+ * The voters' lists of old questions that are still open. An agent that missed or pruned blocks cannot know whether an
+ * old question has a result. It trusts voters with more than a third of the weight, since one of them is honest.
  *
- * <p>Voters publish their lists at checkpoints, two fifths of the kept blocks apart, and name the questions from before the
- * previous checkpoint. So every open question is either listed or newer than the oldest certificate in the state.
+ * <p>Voters publish their lists at checkpoints, two fifths of the retained blocks apart, and list the questions from
+ * before the previous checkpoint. So every open question is either listed or newer than the oldest certificate in the
+ * state.
  */
 public final class OpenLists {
 
-    /** The most entries of one voter: enough for all open questions. */
+    /** The maximum number of entries per voter, enough for all open questions. */
     private static final int PARTS_MAX = 32;
 
     private final AgentContext local;
@@ -38,12 +39,12 @@ public final class OpenLists {
     private final int checkpointBlocks;
     private final Map<Bytes, Published> lists = new LinkedHashMap<>();
 
-    // the last tally, since lists change far less often than they are consulted
+    // the tally is cached, since lists are read far more often than they change
     private List<Published> tallied = List.of();
     private Set<Hash> confirmed = new HashSet<>();
     private final Set<Hash> confirmedForAll = new HashSet<>();
 
-    /** @param writer the voter's public key */
+    /** A list, with the public key of its writer. */
     private record Published(OpenList list, Epoch epoch, Bytes writer) {}
 
     public OpenLists(AgentContext local, DecisionSettings settings, Bytes publicKey, Epochs epochs) {
@@ -53,7 +54,7 @@ public final class OpenLists {
         this.checkpointBlocks = 2 * settings.blocksKept() / 5;
     }
 
-    /** Takes an entry whose name is that of a list. */
+    /** Handles a list's entry. */
     public void learnt(Entry entry) {
         Bytes key = Bytes.of(entry.keyBytes());
         OpenList list = OpenList.read(Bytes.of(entry.value()));
@@ -86,13 +87,13 @@ public final class OpenLists {
         return confirmed;
     }
 
-    /** Returns whether the lists convince every agent that a question is open, and not only the voter that wrote one of them. */
+    /** Returns whether the lists prove a question open to every agent, and not just to the writer of one list. */
     public boolean isConfirmedForAll(Chain chain, Hash question) {
         return confirmed(chain, chain.position(chain.recent())).contains(question)
                 && confirmedForAll.contains(question);
     }
 
-    /** Returns whether voters with more than a third of the weight have lists, and none of their lists names a question. */
+    /** Returns whether voters with more than a third of the weight have published lists without a question. */
     public boolean isOmitted(Chain chain, Hash question) {
         BitSet omitting = new BitSet();
         BitSet listing = new BitSet();
@@ -107,7 +108,7 @@ public final class OpenLists {
         return voters.hasHonest(omitting.stream().mapToLong(voters::weight).sum());
     }
 
-    /** Returns the lists about blocks of this chain, from a height on. */
+    /** Returns the lists that refer to blocks of this chain at or above a height. */
     private Stream<Published> usable(Chain chain, long from) {
         return lists.values().stream().filter(each -> {
             Block block = chain.block(each.list.height());
@@ -183,7 +184,7 @@ public final class OpenLists {
         }
     }
 
-    /** Drops the lists about blocks that are no longer recent, and deletes this agent's own from the state. */
+    /** Drops the lists of blocks that are no longer recent, and deletes this agent's own from the state. */
     public void expire(Chain chain) {
         Predicate<Published> isExpired = each -> each.list.height() < chain.recent();
         lists.forEach((key, each) -> {

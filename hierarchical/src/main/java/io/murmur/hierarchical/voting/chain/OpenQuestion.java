@@ -16,19 +16,19 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A question that has no result yet, and the ballots for it. */
+/** A question without a result, and its ballots. */
 public final class OpenQuestion {
-    /** Leaves the voters time to publish their lists, and to decide. */
+    /** Gives the voters time to publish their lists and to decide. */
     private static final int CHECKS_LATE_MAX = 4;
 
     private final AskedQuestion asked;
     private final QuestionOrigin origin;
     private final Map<Integer, Ballot> ballots = new TreeMap<>();
 
-    /** The second answers of voters that signed two. None of them counts. */
+    /** The second ballots of equivocating voters. Neither ballot of such a voter counts. */
     private final Map<Integer, Ballot> contradictions = new TreeMap<>();
 
-    /** The choice of each voter as it counts, so that a count does not look at every ballot. */
+    /** The counted choice of each voter, so that a tally need not visit the ballots. */
     private int[] answers = new int[0];
 
     private boolean isCancelled;
@@ -62,12 +62,12 @@ public final class OpenQuestion {
         return origin;
     }
 
-    /** Returns when the ballots are counted at the latest. */
+    /** Returns the effective deadline, in milliseconds since 1970. */
     public long endMillis() {
         return Question.limitEnd(question().endMillis(), origin.millis());
     }
 
-    /** Returns a height below which it is known to have no result; -1 if nothing is known. */
+    /** Returns a height below which the question is known to have no result; -1 if unknown. */
     public long undecidedBefore() {
         return undecidedBefore;
     }
@@ -80,26 +80,30 @@ public final class OpenQuestion {
         return isOrphan;
     }
 
-    /** Records that its entry no longer holds the question. That cancels it. */
+    /** Records that the question's entry was deleted or overwritten, which cancels it. */
     public void orphan() {
         isOrphan = true;
         cancel();
     }
 
-    /** Counts a periodic check. Returns in how many checks in a row the entry was gone. */
+    /** Records a periodic check. Returns the number of consecutive checks that found no entry. */
     public int countCheck(boolean isEntryGone) {
         checksWithoutEntry = isEntryGone ? checksWithoutEntry + 1 : 0;
         return checksWithoutEntry;
     }
 
-    /** Counts a periodic check of whether it came too late for a result. Returns whether {@link #isAbandoned} changed. */
+    /**
+     * Records a check of whether the question is too late for a result. Returns whether {@link #isAbandoned} changed.
+     */
     public boolean countLateCheck(boolean isLate) {
         boolean was = isAbandoned();
         checksLate = isLate ? Math.min(checksLate + 1, CHECKS_LATE_MAX) : 0;
         return was != isAbandoned();
     }
 
-    /** Returns whether no result is to be expected. It is not shown then, but a voter still agrees to a result. */
+    /**
+     * Returns whether no result is expected. The question is then hidden, but a voter still accepts a result for it.
+     */
     boolean isAbandoned() {
         return checksLate == CHECKS_LATE_MAX;
     }
@@ -108,21 +112,20 @@ public final class OpenQuestion {
         return isCancelled;
     }
 
-    /** Takes the news that the author took the question back. */
     public void cancel() {
         isCancelled = true;
     }
 
-    /** Returns whether a ballot says nothing new. Of a voter that signed two answers, no further one does. */
+    /** Returns whether a ballot is redundant: a duplicate, or from a voter already known to equivocate. */
     public boolean knows(Ballot ballot) {
         Ballot known = ballots.get(ballot.voter());
         return known != null && (known.choice() == ballot.choice() || contradictions.containsKey(ballot.voter()));
     }
 
     /**
-     * Takes a ballot whose signature was checked.
+     * Adds a verified ballot.
      *
-     * @return another ballot of the same voter that it contradicts, or null
+     * @return a conflicting ballot of the same voter, or null
      */
     @Nullable
     public Ballot add(Ballot ballot) {
@@ -140,46 +143,49 @@ public final class OpenQuestion {
         return known;
     }
 
-    /** Returns the ballot of a voter, or null. */
+    /** Returns a voter's ballot, or null. */
     @Nullable
     public Ballot ballot(int voter) {
         return ballots.get(voter);
     }
 
-    /** Returns the voters whose ballots are here. */
+    /** Returns the voters whose ballots have arrived. */
     public BitSet voters() {
         BitSet voters = new BitSet();
         ballots.keySet().forEach(voters::set);
         return voters;
     }
 
-    /** Returns the ballots of voters that are not among these. */
+    /** Returns the ballots of all but the given voters. */
     public List<Ballot> missing(BitSet voters) {
         return ballots.values().stream()
                 .filter(ballot -> !voters.get(ballot.voter()))
                 .toList();
     }
 
-    /** Drops the ballots, which do not count in another epoch. */
-    void beginAnew() {
+    /** Drops the ballots, which are valid for one epoch only. */
+    void clearBallots() {
         ballots.clear();
         contradictions.clear();
         answers = new int[0];
     }
 
-    /** Returns the result by the ballots that are here, as if the question ended now. */
+    /** Tallies the ballots as if the question closed now. */
     public QuestionResult count(VoterSet voters) {
         return QuestionResult.of(asked.id(), Arrays.copyOf(answers, voters.size()), voters, isCancelled);
     }
 
-    /** Returns the result if there is one already: a quorum, a cancellation, or the end of the question. */
+    /**
+     * Returns the result if the question is ripe: it has a quorum, is cancelled, or is past its deadline. Otherwise
+     * null.
+     */
     @Nullable
     public QuestionResult result(VoterSet voters, long nowMillis) {
         QuestionResult result = count(voters);
         return result.outcome() == QuestionOutcome.NO_QUORUM && nowMillis < endMillis() ? null : result;
     }
 
-    /** Returns the ballots of voters that a result counts with another answer. */
+    /** Returns the ballots that conflict with the answers in a result. */
     public List<Ballot> against(QuestionResult result) {
         return Stream.concat(ballots.values().stream(), contradictions.values().stream())
                 .filter(ballot ->
@@ -187,7 +193,7 @@ public final class OpenQuestion {
                 .toList();
     }
 
-    /** Judges whether every counted answer is a ballot that is here, and none of a voter that signed two. */
+    /** Checks that every counted answer matches a received ballot, and that none is from an equivocating voter. */
     public Judgement judge(QuestionResult result, VoterSet voters) {
         Judgement judgement = Judgement.ACCEPTED;
         for (int voter = 0; voter < voters.size(); voter++) {

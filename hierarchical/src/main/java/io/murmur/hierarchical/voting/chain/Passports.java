@@ -16,17 +16,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The passports and revocations that an agent has learnt from entries. Of each agent the newest passport counts, and the
- * revocation that covers most. So the order in which they come does not matter, as long as there is room for all.
+ * The passports and revocations received as entries. For each agent it retains the newest passport and the widest
+ * revocation, so the order of arrival does not matter while there is capacity.
  */
 public final class Passports {
-    /** Enough for all voters. Passports of other agents are kept while there is room. */
+    /** Enough for all voters. Passports of other agents use the remaining capacity. */
     static final int PASSPORTS_MAX = 1_024;
 
-    /** More than an authority revokes within a year, unless it names all agents anew. */
+    /** More than an authority revokes in a year, unless it replaces all passports. */
     static final int REVOCATIONS_MAX = 1_024;
 
-    /** The serial only decides between two that begin in the same millisecond. */
+    /** The serial number only breaks ties. */
     private static final Comparator<Passport> BY_AGE =
             Comparator.comparingLong(Passport::fromMillis).thenComparingLong(Passport::serial);
 
@@ -37,9 +37,9 @@ public final class Passports {
     private final Map<Bytes, Revocation> revocations = new HashMap<>();
 
     /**
-     * No passports yet.
+     * Creates an empty set.
      *
-     * @param authority the public key whose signature counts
+     * @param authority the public key that must have signed passports and revocations
      */
     public Passports(Bytes authority, SignatureCheck signatures, Hasher hasher) {
         this.authority = authority;
@@ -49,42 +49,42 @@ public final class Passports {
 
     // --- names -----------------------------------------------------------------------------------------------------
 
-    /** Returns the key under which an agent tells the swarm its passport. */
+    /** Returns the key under which an agent publishes its passport. */
     public static byte[] key(Bytes publicKey, Hasher hasher) {
         return DecisionNames.key(VoterDirectory.identity(publicKey, hasher), DecisionNames.PASSPORT);
     }
 
     /**
-     * Returns the key under which an agent tells the swarm a revocation.
+     * Returns the key under which an agent publishes a revocation.
      *
-     * @param teller the public key of that agent, which may be any
+     * @param publisher the public key of the publishing agent, which may be any agent
      */
-    public static byte[] key(Bytes teller, Revocation revocation, Hasher hasher) {
+    public static byte[] key(Bytes publisher, Revocation revocation, Hasher hasher) {
         long revoked = VoterDirectory.identity(revocation.key(), hasher).prefix();
         return DecisionNames.key(
-                VoterDirectory.identity(teller, hasher),
+                VoterDirectory.identity(publisher, hasher),
                 DecisionNames.REVOCATION + HexFormat.of().toHexDigits(revoked));
     }
 
-    /** Returns the revocation in an entry; null if there is none. Its signature may still be forged. */
+    /** Returns the revocation in an entry, or null. Does not verify its signature. */
     public static @Nullable Revocation revocation(Entry entry) {
         return OwnedKey.isOwned(entry.keyBytes()) && DecisionNames.of(entry).startsWith(DecisionNames.REVOCATION)
                 ? Revocation.read(Bytes.of(entry.value()))
                 : null;
     }
 
-    // --- what entries say ------------------------------------------------------------------------------------------
+    // --- entries ---------------------------------------------------------------------------------------------------
 
     /**
-     * Takes an entry under an owned key, whatever it is about.
+     * Handles an entry under an owned key, ignoring all but passports and revocations.
      *
-     * @param name the rest of the key
-     * @return whether the answers about an agent may be others now
+     * @param name the name part of the key
+     * @return whether a passport or revocation was stored
      */
     public boolean learnt(String name, Entry entry) {
         if (name.equals(DecisionNames.PASSPORT)) {
             Passport passport = Passport.read(Bytes.of(entry.value()));
-            // nobody else may fill the memory with the passports of other agents
+            // only the owner's entry counts, so that one agent cannot fill the capacity with the passports of others
             return passport != null && isOwn(passport, entry) && learn(passport);
         }
         if (name.startsWith(DecisionNames.REVOCATION)) {
@@ -102,7 +102,7 @@ public final class Passports {
     private boolean learn(Passport passport) {
         Passport known = passports.get(passport.key());
         boolean isNew = known == null ? hasRoom(passport) : BY_AGE.compare(passport, known) > 0;
-        // the signature comes last, because it costs far more
+        // verify the signature last, because it is the expensive check
         if (!isNew || !signatures.isBy(authority, passport.subject(hasher), passport.signature())) {
             return false;
         }
@@ -116,7 +116,7 @@ public final class Passports {
         return true;
     }
 
-    /** An agent that may vote takes the place of one that may not. */
+    /** A passport with a vote may evict one without. */
     private boolean hasRoom(Passport passport) {
         return passports.size() < PASSPORTS_MAX
                 || (passport.votes() && passports.values().stream().anyMatch(other -> !other.votes()));
@@ -137,28 +137,28 @@ public final class Passports {
         return true;
     }
 
-    // --- answers ---------------------------------------------------------------------------------------------------
+    // --- queries ---------------------------------------------------------------------------------------------------
 
-    /** Returns the newest passport of the agent with a public key, whether it holds or not; null if none is known. */
+    /** Returns an agent's newest passport, even if it is expired or revoked; null if none is known. */
     public @Nullable Passport passport(Bytes publicKey) {
         return passports.get(publicKey);
     }
 
-    /** Returns the revocation in an entry if it is the one that counts for its agent; else null. */
+    /** Returns the revocation in an entry if it is the one in effect for its agent; otherwise null. */
     @Nullable
     public Revocation knownRevocation(Entry entry) {
         Revocation read = revocation(entry);
         return read != null && read.equals(revocations.get(read.key())) ? read : null;
     }
 
-    /** Returns whether the authority has revoked the passport of an agent, and has not given it a later one. */
+    /** Returns whether the authority has revoked an agent's passport and issued no later one. */
     public boolean isRevoked(Bytes publicKey) {
         Revocation revocation = revocations.get(publicKey);
         Passport passport = passports.get(publicKey);
         return revocation != null && (passport == null || revocation.covers(passport));
     }
 
-    /** Returns whether that was after a time, in milliseconds since 1970. */
+    /** Returns whether an agent is revoked by a revocation made after a time, in milliseconds since 1970. */
     boolean isRevokedSince(Bytes publicKey, long millis) {
         Revocation revocation = revocations.get(publicKey);
         return revocation != null && revocation.atMillis() > millis && isRevoked(publicKey);

@@ -12,8 +12,8 @@ import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the entry of a question says. An author cancels by overwriting the entry with a value that still contains the question,
- * so a voter that never saw the first value can agree to the cancellation too.
+ * The decoded entry of a question. An author cancels by overwriting the entry with a value that still contains the
+ * question, so a voter that never saw the original can also accept the cancellation.
  */
 public record QuestionEntry(AskedQuestion asked, QuestionOrigin origin, boolean isCancelled) {
 
@@ -22,7 +22,7 @@ public record QuestionEntry(AskedQuestion asked, QuestionOrigin origin, boolean 
 
     private static final int CANCELLED_HEADER_BYTES = 1 + Long.BYTES;
 
-    /** Reads an entry; null if it holds no question. */
+    /** Decodes an entry; null if it contains no question. */
     public static @Nullable QuestionEntry read(Entry entry, Hasher hasher) {
         Bytes value = Bytes.of(entry.value());
         long millis = Version.millis(entry.version());

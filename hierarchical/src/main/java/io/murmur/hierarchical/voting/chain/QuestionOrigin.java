@@ -5,13 +5,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * When a question was asked, which limits the blocks that can hold its result. The author writes this into the question's key, so
- * the id of the question covers it.
+ * When a question was asked, which bounds the blocks that can contain its result. The origin is part of the question's
+ * key, so the question's id covers it.
  *
- * @param millis the time at which it was asked
- * @param height of the author's next block; -1 if the key does not say
- * @param anchor the first 8 bytes of the hash of the author's last block, or of the first epoch at height 0. Nobody knows that
- *     hash in advance, so it proves that the question is newer than the block
+ * @param millis the time of asking
+ * @param height the height of the author's next block; -1 if the key has no origin
+ * @param anchor the first 8 bytes of the hash of the author's last block, or of the first epoch at height 0. The hash
+ *     is unpredictable, so it proves that the question is newer than the block
  */
 public record QuestionOrigin(long millis, long height, long anchor) {
 
@@ -19,9 +19,9 @@ public record QuestionOrigin(long millis, long height, long anchor) {
             Pattern.compile(DecisionNames.QUESTION + "([0-9]{1,18})/([0-9]{1,18})/([0-9a-f]{16})/");
 
     /**
-     * Reads the origin from the name of an entry.
+     * Parses the origin in an entry's name.
      *
-     * @param millisMax the question was asked no later than this, whatever the name says
+     * @param millisMax an upper bound for the time of asking, which overrides the name
      */
     static QuestionOrigin of(String name, long millisMax) {
         Matcher parts = NAME.matcher(name);

@@ -12,24 +12,24 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The questions without a result that an agent knows. Voters and other agents have separate quotas, and each author has a share
- * of its quota.
+ * The open questions known to an agent. Voters and other agents have separate quotas, and each author is limited to a
+ * share of its quota.
  */
 public final class Questions {
 
-    /** The quota of all voters together, and that of all other agents. */
+    /** The quota of all voters together, and also that of all other agents. */
     private static final int OPEN_MAX = 1_000;
 
-    /** With so many open questions of its own, an agent asks no further one. */
+    /** The maximum number of open questions per author. */
     private static final int OF_ONE_MAX = 250;
 
-    /** A voter may have so many even if the quota is used up. */
+    /** A voter may have this many even if the quota is exhausted. */
     private static final int OF_VOTER_MIN = 8;
 
-    /** Room above the quota for agents that have neither a vote nor an open question. */
+    /** Capacity above the quota, for agents that have neither a vote nor an open question. */
     private static final int FIRST_QUESTIONS_MAX = 250;
 
-    /** Agents take more than others ask: an author may hear of a result, and ask again, before they do. */
+    /** Receivers allow this multiple of the limits: an author may learn a result, and ask again, before they do. */
     private static final int RESERVE = 2;
 
     private final Predicate<OpenQuestion> isUndecided;
@@ -39,18 +39,22 @@ public final class Questions {
     private final Map<Long, Integer> byAuthor = new HashMap<>();
     private int turn;
 
-    /** @param isUndecided whether the agent is sure that no block holds a result of a question, including blocks that it lacks */
+    /**
+     * Creates an empty set.
+     *
+     * @param isUndecided tests whether a question provably has no result, not even in blocks that the agent lacks
+     */
     public Questions(Predicate<OpenQuestion> isUndecided, LongSupplier nowMillis) {
         this.isUndecided = isUndecided;
         this.nowMillis = nowMillis;
     }
 
-    /** Returns whether an agent may ask one more. */
+    /** Returns whether an author may ask another question. */
     public boolean mayAsk(long author, Set<Long> voters) {
         return hasRoom(author, voters, 1);
     }
 
-    /** Returns whether there is room for one more that an agent asked. */
+    /** Returns whether another question received from an author can be opened. */
     public boolean hasRoom(long author, Set<Long> voters) {
         return hasRoom(author, voters, RESERVE);
     }
@@ -89,12 +93,12 @@ public final class Questions {
         return open.get(id);
     }
 
-    /** Returns whether the agent is sure that a question has no result. Only then may it vote for a block with one. */
+    /** Returns whether a question provably has no result. Only then may the agent vote for a block that closes it. */
     public boolean isUndecided(OpenQuestion question) {
         return isUndecided.test(question);
     }
 
-    /** Returns the open questions, the oldest first, except those that have ended and may have a result in a missing block. */
+    /** Returns the open questions, oldest first, except expired ones that may have a result in a missing block. */
     public List<OpenQuestion> all() {
         long now = nowMillis.getAsLong();
         return open.values().stream()
@@ -102,12 +106,12 @@ public final class Questions {
                 .toList();
     }
 
-    /** Returns the open questions for which a result is to be expected. */
+    /** Returns the open questions for which a result is expected. */
     List<OpenQuestion> shown() {
         return all().stream().filter(question -> !question.isAbandoned()).toList();
     }
 
-    /** Returns every question that is held here. */
+    /** Returns every stored question, unfiltered. */
     public List<OpenQuestion> held() {
         return List.copyOf(open.values());
     }
@@ -116,12 +120,12 @@ public final class Questions {
         return open.isEmpty();
     }
 
-    /** Drops all ballots, since they do not count in another epoch. */
-    public void beginAnew() {
-        open.values().forEach(OpenQuestion::beginAnew);
+    /** Drops all ballots, which are valid for one epoch only. */
+    public void clearBallots() {
+        open.values().forEach(OpenQuestion::clearBallots);
     }
 
-    /** Returns so many open questions, other ones in each call until all had their turn. */
+    /** Returns up to {@code count} open questions, round-robin across calls. */
     public List<OpenQuestion> next(int count) {
         List<OpenQuestion> all = all();
         List<OpenQuestion> next = all.stream().skip(turn).limit(count).toList();

@@ -8,47 +8,48 @@ import io.murmur.protocol.wire.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes again what other agents need and the state may have lost. Certificates, epochs, evidence and revocations prove
- * themselves, so any voter can publish them under its own key. Voters take turns, and stop when one of them has done it.
+ * Republishes entries that other agents need and that the state may have lost. Certificates, epochs, evidence and
+ * revocations are self-authenticating, so any voter can publish them under its own key. Voters take turns, and stop
+ * once the entry exists.
  */
 public final class Republisher {
 
-    /** How many of the last certificates a restarted voter publishes if nobody has. */
+    /** The number of recent certificates that a restarted voter republishes if they are missing. */
     private static final int AFTER_RESTART_MAX = 32;
 
-    /** Agents without a vote spread over so many turns after those of the voters, so that few of them publish the same. */
+    /** Agents without a vote spread over this many turns after the voters', so that few publish the same entry. */
     private static final int OBSERVER_TURNS = 60;
 
     private final Bytes publicKey;
-    private final ChainPublisher notices;
+    private final ChainPublisher publisher;
     private final Epochs epochs;
-    private final EvidencePool accusations;
+    private final EvidencePool evidencePool;
 
-    public Republisher(Bytes publicKey, ChainPublisher notices, Epochs epochs, EvidencePool accusations) {
+    public Republisher(Bytes publicKey, ChainPublisher publisher, Epochs epochs, EvidencePool evidencePool) {
         this.publicKey = publicKey;
-        this.notices = notices;
+        this.publisher = publisher;
         this.epochs = epochs;
-        this.accusations = accusations;
+        this.evidencePool = evidencePool;
     }
 
-    /** Publishes the last blocks and all epochs: every voter that knew them may have stopped before its turn. */
+    /** Republishes the last blocks and all epochs: every voter that had them may have stopped before its turn. */
     public void restarted(Chain chain) {
         long from = Math.max(chain.recent(), chain.height() - AFTER_RESTART_MAX);
         chain.certificates().tailMap(from).values().forEach(this::publish);
-        for (BegunEpoch begun : epochs.begun().values()) {
-            publish(begun.founding());
-            if (begun.namedBy() != null) {
-                publish(begun.namedBy());
+        for (BegunEpoch started : epochs.started().values()) {
+            publish(started.founding());
+            if (started.namedBy() != null) {
+                publish(started.namedBy());
             }
         }
     }
 
-    /** Handles an entry that is deleted or invalid. New agents need every epoch, and the certificate that names it. */
+    /** Handles a deleted or invalid entry. New agents need every epoch, and the certificate that names it. */
     public void deleted(String name) {
-        for (BegunEpoch begun : epochs.begun().values()) {
-            Certificate namedBy = begun.namedBy();
-            if (name.equals(DecisionNames.epoch(begun.founding().epoch()))) {
-                publish(begun.founding());
+        for (BegunEpoch started : epochs.started().values()) {
+            Certificate namedBy = started.namedBy();
+            if (name.equals(DecisionNames.epoch(started.founding().epoch()))) {
+                publish(started.founding());
             } else if (namedBy != null && name.equals(DecisionNames.certificate(namedBy.block()))) {
                 publish(namedBy);
             }
@@ -56,7 +57,7 @@ public final class Republisher {
     }
 
     /**
-     * Handles an entry that clock repair removed. Only what this agent has verified is published.
+     * Handles an entry that clock repair removed. Publishes only what this agent has verified.
      *
      * @param revocation the valid revocation in the entry, or null
      */
@@ -73,46 +74,46 @@ public final class Republisher {
         if (turn == 0) {
             publishAsObserver(name);
         } else {
-            accusations.latest().values().stream()
+            evidencePool.latest().values().stream()
                     .filter(evidence -> name.equals(DecisionNames.evidence(evidence)))
-                    .forEach(evidence -> notices.evidence(evidence, turn));
+                    .forEach(evidence -> publisher.evidence(evidence, turn));
             if (revocation != null) {
-                notices.revocation(name, revocation, turn);
+                publisher.revocation(name, revocation, turn);
             }
         }
     }
 
-    /** The voters may still wait for the present epoch, if its entry reached only agents without a vote. */
+    /** The voters may still be waiting for the current epoch, if its entry reached only agents without a vote. */
     private void publishAsObserver(String name) {
         SignedEpoch current = epochs.current();
         if (current != null && name.equals(DecisionNames.epoch(current.epoch()))) {
             int voters = current.epoch().voters().size();
-            notices.epoch(current, 1 + voters + Math.floorMod(publicKey.hashCode(), OBSERVER_TURNS));
+            publisher.epoch(current, 1 + voters + Math.floorMod(publicKey.hashCode(), OBSERVER_TURNS));
         }
     }
 
     private void publish(Certificate certificate) {
         int turn = turnFor(epochs.of(certificate.block().epoch()));
         if (turn > 0) {
-            notices.certificate(certificate, turn);
+            publisher.certificate(certificate, turn);
         }
     }
 
-    private void publish(SignedEpoch founding) {
-        int turn = turnFor(founding);
+    private void publish(SignedEpoch signedEpoch) {
+        int turn = turnFor(signedEpoch);
         if (turn > 0) {
-            notices.epoch(founding, turn);
+            publisher.epoch(signedEpoch, turn);
         }
     }
 
-    /** Former voters take part for their own epoch, since the present ones may be the agents that lack it. */
+    /** Former voters take a turn for their own epoch, since the current voters may be the ones that lack it. */
     private int turnFor(@Nullable SignedEpoch subject) {
         int present = turn(epochs.current());
         return present > 0 ? present : turn(subject);
     }
 
     /** Returns this agent's turn among the voters of an epoch, from 1; 0 if it is not one of them. */
-    private int turn(@Nullable SignedEpoch founding) {
-        return founding == null ? 0 : 1 + founding.epoch().voter(publicKey);
+    private int turn(@Nullable SignedEpoch signedEpoch) {
+        return signedEpoch == null ? 0 : 1 + signedEpoch.epoch().voter(publicKey);
     }
 }

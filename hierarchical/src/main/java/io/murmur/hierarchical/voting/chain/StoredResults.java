@@ -18,10 +18,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The certificates that an agent can show, with the texts of their questions. Agents without a vote cannot displace the results
- * of voters, and an author that floods the swarm displaces its own results first.
+ * The certificates that an agent can serve, with the texts of their questions. Agents without a vote cannot evict the
+ * results of voters, and an author that floods the swarm evicts its own results first.
  *
- * <p>Methods add what must change on disk to their parameter {@code changes}.
+ * <p>Methods add the records to persist to their parameter {@code changes}.
  */
 final class StoredResults {
 
@@ -33,7 +33,7 @@ final class StoredResults {
     private final TreeMap<Long, Certificate> certificates = new TreeMap<>();
     private final Map<Hash, AskedQuestion> questions = new HashMap<>();
 
-    /** @param isVoter whether the agent with an id has a vote */
+    /** {@code isVoter} tests an agent's id. */
     StoredResults(int blocksKept, LongPredicate isVoter) {
         this.blocksKept = blocksKept;
         this.isVoter = isVoter;
@@ -53,7 +53,7 @@ final class StoredResults {
         changes.put(CERTIFICATE + certificate.block().height(), certificate.encode());
     }
 
-    /** Stores the text of a question if its result is here. */
+    /** Stores the text of a question if its result is retained. */
     void add(AskedQuestion question, Map<String, Bytes> changes) {
         if (!questions.containsKey(question.id()) && hasResult(question.id())) {
             questions.put(question.id(), question);
@@ -77,9 +77,10 @@ final class StoredResults {
     }
 
     /**
-     * Removes old blocks. Only blocks with a voter's question make others old, and there are at most twice {@code blocksKept}.
+     * Prunes old blocks. Only blocks with a voter's question age the others, and at most twice {@code blocksKept}
+     * remain.
      *
-     * @param recent the blocks from this height on stay in any case
+     * @param recent blocks at or above this height are always retained
      */
     void trim(long recent, Map<String, Bytes> changes) {
         if (certificates.size() <= blocksKept) {
@@ -95,7 +96,7 @@ final class StoredResults {
         }
     }
 
-    /** Returns the oldest block below a height whose authors have the most results here. */
+    /** Returns the oldest block below a height whose authors have the most retained results. */
     private Block ofBusiestAuthor(long below) {
         Map<Long, Long> counts = blocks(Long.MAX_VALUE)
                 .flatMap(block -> authors(block).boxed())
@@ -131,9 +132,9 @@ final class StoredResults {
         });
     }
 
-    /** Loads what was stored before a restart. */
-    void recall(Map<String, Bytes> kept, Hasher hasher) {
-        kept.forEach((name, bytes) -> {
+    /** Restores the state persisted before a restart. */
+    void restore(Map<String, Bytes> records, Hasher hasher) {
+        records.forEach((name, bytes) -> {
             Certificate certificate = name.startsWith(CERTIFICATE) ? Certificate.read(bytes, hasher) : null;
             AskedQuestion question = name.startsWith(QUESTION) ? AskedQuestion.read(bytes, hasher) : null;
             if (certificate != null) {

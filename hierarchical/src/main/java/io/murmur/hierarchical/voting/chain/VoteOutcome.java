@@ -1,19 +1,19 @@
 package io.murmur.hierarchical.voting.chain;
 
-/** What came of the wish to vote. */
+/** The outcome of a request to cast a ballot. */
 public enum VoteOutcome {
-    /** The ballot is kept, and on its way to the other voters. */
+    /** The ballot is durable and is being sent to the other voters. */
     CAST,
-    /** The agent does not know the question, or it has a result already. */
+    /** The question is unknown or already closed. */
     NO_SUCH_QUESTION,
     /** The question has no such choice. */
     NO_SUCH_CHOICE,
-    /** The agent is no voter in this epoch. */
+    /** The agent is not in the current voter set. */
     NOT_A_VOTER,
-    /** The agent has lost its vote, since it was found to lie or its passport was revoked. */
+    /** The agent has lost its vote through an equivocation or a revoked passport. */
     BARRED,
-    /** The agent has answered otherwise before, and answers once. */
+    /** The agent has already made a different choice. */
     ANSWERED,
-    /** The ballot could not be saved, so it was not sent: after a restart the agent might sign another one. */
+    /** The ballot could not be persisted. It was not sent, because the agent might sign another after a restart. */
     NOT_SAVED
 }

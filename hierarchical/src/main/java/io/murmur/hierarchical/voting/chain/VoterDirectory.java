@@ -13,8 +13,8 @@ import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the voters are. A member of the agent's own group is in its roster. Of the others the agent knows the address from
- * which it last heard, or the one that they tell in an entry.
+ * The addresses of the voters. For members of the agent's own group they come from the roster. For others they come
+ * from the voter's last message or address entry.
  */
 public final class VoterDirectory {
     private final AgentContext local;
@@ -31,15 +31,15 @@ public final class VoterDirectory {
         this.heard = new @Nullable Address[ids.length];
     }
 
-    /** Returns the identity of the agent with a public key. */
+    /** Derives an agent's identity from its public key. */
     public static Hash identity(Bytes key, Hasher hasher) {
         return hasher.hash(Domain.IDENTITY, key.toArray(), 0, key.length());
     }
 
     /**
-     * Takes the address of an agent.
+     * Records an agent's address.
      *
-     * @return the voter that the agent is, or -1
+     * @return the agent's index in the voter set, or -1
      */
     public int found(long id, Address address) {
         for (int voter = 0; voter < ids.length; voter++) {
@@ -51,14 +51,14 @@ public final class VoterDirectory {
         return -1;
     }
 
-    /** Returns the address of a voter; null if the agent does not know it. */
+    /** Returns a voter's address; null if it is unknown. */
     @Nullable
     public Address address(int voter) {
         Member member = local.roster().find(ids[voter]);
         return member == null ? heard[voter] : member.address();
     }
 
-    /** Takes the address that a voter tells in an entry. */
+    /** Records the address that a voter published in an entry. */
     public void told(long id, Bytes address) {
         RecordReader from = new RecordReader(address);
         Address read = new Address(from.u64(), from.u64(), from.u16());
@@ -67,7 +67,7 @@ public final class VoterDirectory {
         }
     }
 
-    /** Tells agents of other groups where this one is, unless it has done so. */
+    /** Publishes this agent's address for voters in other groups, if it has changed. */
     public void announce(Hash identity) {
         Address address = local.self().address();
         if (local.group() != 0 && !address.equals(announced)) {

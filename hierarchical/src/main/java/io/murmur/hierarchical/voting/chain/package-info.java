@@ -1,4 +1,12 @@
-/** The decided blocks, open questions and results that every agent follows. */
+/**
+ * The chain of decided blocks, and the questions that are still open.
+ *
+ * <p>Every agent maintains this state, whether it votes or not. Start with
+ * {@link io.murmur.hierarchical.voting.chain.Chain} and {@link io.murmur.hierarchical.voting.chain.Questions}.
+ * {@code ClosedQuestions}, {@code QuestionOrigin} and {@code OpenLists} ensure that a question gets only one result.
+ * {@code Epochs} and {@code NextEpoch} change the voter set. {@code ChainPublisher}, {@code Republisher} and
+ * {@code OldEntries} write and delete entries.
+ */
 @NullMarked
 package io.murmur.hierarchical.voting.chain;
 

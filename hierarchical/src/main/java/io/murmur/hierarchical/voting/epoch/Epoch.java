@@ -15,18 +15,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A time in which the voters, their weights and the quorum stay the same.
+ * A period in which the voters, their weights and the quorum are fixed.
  *
- * @param number how often the authority has named the voters before, times {@link #CHANGES_MAX}, plus how often their weights
- *     have changed since
- * @param millis since when it may hold, in milliseconds since 1970
- * @param previous the hash of the epoch before; of one with other voters, that of the last epoch that the authority named;
+ * @param number {@link #naming} times {@link #CHANGES_MAX}, plus {@link #changes()}
+ * @param millis its earliest start, in milliseconds since 1970
+ * @param previous the hash of the previous epoch; for a new voter set, that of the last epoch that the authority named;
  *     {@link Hash#ZERO} for the first
- * @param seed says which voter proposes when
- * @param rule how weights follow from the standing of voters
- * @param level how much of the weight decides
- * @param voters by ascending public key; a voter's number is its place here
- * @param hash of all of these
+ * @param seed determines the order of proposers
+ * @param rule computes weights from the voters' standings
+ * @param level the share of the weight that is a quorum
+ * @param voters by ascending public key; a voter is identified by its index in this list
+ * @param hash covers all other components
  */
 public record Epoch(
         int number,
@@ -38,21 +37,21 @@ public record Epoch(
         List<EpochVoter> voters,
         Hash hash) {
     /**
-     * The most voters of agents. With more, a proposal of seven results does not fit a datagram, nor a certificate an entry. A
-     * simulation without datagrams may have {@link VoterSet#MAX}.
+     * The maximum number of voters in a real swarm. With more, a proposal of seven results would not fit a datagram,
+     * nor a certificate an entry. A simulation without datagrams may have {@link VoterSet#MAX}.
      */
     public static final int VOTERS_MAX = 160;
 
-    /** So often may weights change until the authority names the voters again. */
+    /** The limit on weight changes between two namings by the authority. */
     public static final int CHANGES_MAX = 1 << 16;
 
     private static final int FORMAT = 1;
 
     /**
-     * Makes an epoch of voters that the authority names.
+     * Creates an epoch with voters that the authority names.
      *
-     * @param before the last one that the authority named; null for the first
-     * @throws IllegalArgumentException if nobody has a vote, or if there are too many voters
+     * @param before the last epoch that the authority named; null for the first
+     * @throws IllegalArgumentException if no voter has a weight, or if there are too many voters
      */
     public static Epoch named(
             @Nullable Epoch before, long millis, Hash seed, WeightRule rule, List<Nominee> nominees, Hasher hasher) {
@@ -77,7 +76,7 @@ public record Epoch(
                 hasher);
     }
 
-    /** Makes the epoch that follows this one with the same voters in another standing. */
+    /** Creates the next epoch, with the same voters and new standings. */
     Epoch changed(long since, QuorumLevel next, List<Standing> standings, Hasher hasher) {
         byte[] drawn = new RecordWriter().hash(seed).u32(number + 1).toArray();
         return of(
@@ -117,17 +116,17 @@ public record Epoch(
         return Arrays.compareUnsigned(one.toArray(), other.toArray());
     }
 
-    /** Returns whether the authority names its voters in the place of those that it named before. */
+    /** Returns whether this is the authority's next voter set after the given one. */
     public boolean replaces(Epoch named) {
         return number == (named.naming() + 1) * CHANGES_MAX && previous.equals(named.hash);
     }
 
-    /** Returns whether this is another one with the same voters, in which only their weights differ. */
+    /** Returns whether this epoch directly follows the given one as a change of weights. */
     public boolean changes(Epoch before) {
         return number == before.number + 1 && changes() > 0 && previous.equals(before.hash);
     }
 
-    /** Returns how often the authority has named other voters before these. */
+    /** Returns how many voter sets the authority named before this one. */
     public int naming() {
         return number / CHANGES_MAX;
     }
@@ -144,24 +143,24 @@ public record Epoch(
                 weights, level.quorum(Arrays.stream(weights).asLongStream().sum()));
     }
 
-    /** Returns how many voters have a vote. */
+    /** Returns the number of voters with a weight. */
     public int votes() {
         return (int) voters.stream().filter(voter -> voter.weight() > 0).count();
     }
 
-    /** Returns how many voters may fail, whichever they are, while the others still decide. */
+    /** Returns how many arbitrary voters may fail without losing the quorum. */
     public int failuresBorne() {
         VoterSet all = voterSet();
         long spare = all.total() - all.quorum();
-        int borne = 0;
+        int tolerated = 0;
         for (int weight : heaviestFirst()) {
             spare -= weight;
             if (spare < 0 || weight == 0) {
                 break;
             }
-            borne++;
+            tolerated++;
         }
-        return borne;
+        return tolerated;
     }
 
     private List<Integer> heaviestFirst() {
@@ -171,7 +170,7 @@ public record Epoch(
                 .toList();
     }
 
-    /** Returns the number of the voter with this public key, or -1. */
+    /** Returns the index of the voter with this public key, or -1. */
     public int voter(Bytes key) {
         return IntStream.range(0, voters.size())
                 .filter(voter -> voters.get(voter).key().equals(key))
@@ -179,7 +178,7 @@ public record Epoch(
                 .orElse(-1);
     }
 
-    /** Returns the only encoding of this epoch. Weights and quorum follow from it. */
+    /** Returns the canonical encoding. Weights and the quorum are derived, not encoded. */
     public Bytes encode() {
         RecordWriter to = new RecordWriter();
         to.u8(FORMAT).u32(number).u64(millis).hash(previous).hash(seed);
@@ -191,7 +190,7 @@ public record Epoch(
         return to.toBytes();
     }
 
-    /** Reads an epoch; null if the bytes are none, or not in its only encoding. */
+    /** Decodes an epoch; null if the bytes are malformed or not canonical. */
     public static @Nullable Epoch read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);

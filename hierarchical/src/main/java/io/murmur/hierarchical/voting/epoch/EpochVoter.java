@@ -6,8 +6,8 @@ import io.murmur.protocol.wire.Bytes;
  * One voter of an epoch.
  *
  * @param key its public key
- * @param weight how much its vote counts
- * @param standing what the weight follows from
+ * @param weight its voting power
+ * @param standing the inputs of its weight
  */
 public record EpochVoter(Bytes key, int weight, Standing standing) {
     /** The length of a public key, in bytes. */

@@ -7,6 +7,6 @@ import io.murmur.protocol.wire.Bytes;
  *
  * @param key its public key
  * @param votes its stake, as on its passport
- * @param principal the person or team that answers for it
+ * @param principal the person or team responsible for it
  */
 public record Nominee(Bytes key, int votes, String principal) {}

@@ -12,16 +12,16 @@ import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authority's word that an agent belongs to the swarm, for some time.
+ * A signed identity: the authority's statement that an agent belongs to the swarm for a limited time.
  *
  * @param key the agent's public key
- * @param serial no other passport of this authority has it
- * @param name of the agent, for humans
- * @param principal the person or team that answers for the agent
- * @param weight how much its vote counts in an epoch that is made from passports; 0 for an agent without a vote
- * @param fromMillis since when it holds, in milliseconds since 1970
- * @param untilMillis the first moment at which it holds no longer
- * @param signature the authority's, of {@link #subject}
+ * @param serial unique among the authority's passports
+ * @param name the agent's human-readable name
+ * @param principal the person or team responsible for the agent
+ * @param weight its stake in an epoch created from passports; 0 for an agent without a vote
+ * @param fromMillis the start of its validity, inclusive, in milliseconds since 1970
+ * @param untilMillis the end of its validity, exclusive
+ * @param signature the authority's signature of {@link #subject}
  */
 public record Passport(
         Bytes key,
@@ -32,41 +32,41 @@ public record Passport(
         long fromMillis,
         long untilMillis,
         Bytes signature) {
-    /** The most votes of one agent. More count as many. */
+    /** The maximum stake of one agent. Larger values are capped. */
     public static final int WEIGHT_MAX = 1_000_000;
 
-    /** The longest principal, in bytes of UTF-8. */
+    /** The maximum length of a principal, in UTF-8 bytes. */
     public static final int PRINCIPAL_BYTES_MAX = 128;
 
     private static final int FORMAT = 1;
 
-    /** Why a passport does not hold. */
+    /** Why a passport is invalid. */
     public enum Flaw {
-        /** Another authority issued it, or somebody changed it. */
+        /** Another authority issued it, or it was altered. */
         FOREIGN,
-        /** Its time has not come. */
+        /** It is not yet valid. */
         EARLY,
-        /** Its time is over. */
+        /** It has expired. */
         EXPIRED
     }
 
-    /** Returns whether its agent may vote. */
+    /** Returns whether the agent may vote. */
     public boolean votes() {
         return weight > 0;
     }
 
-    /** Returns the same passport with another signature. */
+    /** Returns a copy with the given signature. */
     public Passport signed(Bytes by) {
         return new Passport(key, serial, name, principal, weight, fromMillis, untilMillis, by);
     }
 
-    /** Returns what the authority signs. */
+    /** Returns the hash that the authority signs. */
     public Hash subject(Hasher hasher) {
         byte[] bytes = unsigned().toArray();
         return hasher.hash(Domain.PASSPORT, bytes, 0, bytes.length);
     }
 
-    /** Returns why this passport of an authority does not hold at a time; null if it holds. */
+    /** Checks the signature and the validity period. Returns null if the passport is valid. */
     public @Nullable Flaw flaw(Bytes authority, long nowMillis, SignatureCheck signatures, Hasher hasher) {
         if (!signatures.isBy(authority, subject(hasher), signature)) {
             return Flaw.FOREIGN;
@@ -86,12 +86,12 @@ public record Passport(
                 .u64(untilMillis);
     }
 
-    /** Returns the only encoding. */
+    /** Returns the canonical encoding. */
     public Bytes encode() {
         return unsigned().bytes(signature).toBytes();
     }
 
-    /** Reads a passport; null if the bytes are none. Its signature may still be forged. */
+    /** Decodes a passport; null if the bytes are malformed. Does not verify the signature. */
     public static @Nullable Passport read(Bytes bytes) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);

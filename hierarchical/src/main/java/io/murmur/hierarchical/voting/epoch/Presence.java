@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How often each voter was heard, by what the proposers of blocks say. One proposer may lie. So of what they say of a voter the
- * median counts, by their weight.
+ * Computes each voter's presence from the proposers' reports. Proposers may be Byzantine, so it uses the weighted
+ * median of their reports.
  */
 final class Presence {
     private final VoterSet voters;
@@ -22,14 +22,14 @@ final class Presence {
         this.voters = voters;
     }
 
-    /** What one proposer says of one voter, in thousandths. */
+    /** One proposer's view of one voter's presence, in thousandths. */
     private record Opinion(int share, int weight) {}
 
     /**
-     * Returns how often each voter was heard, in thousandths.
+     * Returns each voter's presence, in thousandths.
      *
-     * @param blocks of one epoch
-     * @return null if the proposers that say something are no quorum
+     * @param blocks blocks of one epoch
+     * @return null if the reporting proposers are not a quorum
      */
     static int @Nullable [] of(VoterSet voters, List<Block> blocks) {
         Presence presence = new Presence(voters);

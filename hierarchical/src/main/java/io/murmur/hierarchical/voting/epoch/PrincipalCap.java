@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Keeps any one person or team from deciding much alone, however many voters it has. With seven principals or more, none has more
- * than 15 % of the weight. With four to six, none has a third, so none can stop the others. With fewer there is no such limit,
- * since one with a single voter would get as much as one with many.
+ * Caps the weight of one person or team, however many voters it runs. With seven or more principals the cap is 15 %.
+ * With four to six it is below a third, so that none can block decisions. With fewer there is no cap, since a principal
+ * with one voter would get as much weight as one with many.
  */
 final class PrincipalCap {
     private static final int MANY = 7;
@@ -25,7 +25,6 @@ final class PrincipalCap {
         this.percent = percent;
     }
 
-    /** Returns the cap for these voters. */
     static PrincipalCap of(List<Standing> voters) {
         List<Integer> principals = voters.stream().map(Standing::principal).toList();
         int count = new HashSet<>(principals).size();
@@ -33,9 +32,9 @@ final class PrincipalCap {
     }
 
     /**
-     * Returns the shares with those of heavy principals made smaller, so that none has more than the cap of what is left.
+     * Scales down the shares of heavy principals until none exceeds the cap of the new total.
      *
-     * @param shares of all voters, in their order
+     * @param shares the shares of all voters, by index
      */
     long[] limit(long[] shares) {
         Map<Integer, Long> sums = new TreeMap<>();
@@ -67,8 +66,8 @@ final class PrincipalCap {
     }
 
     /**
-     * Returns the most that a principal may have if these have just that. With {@code c} capped ones and a sum {@code s} of the
-     * others, {@code most = cap * (s + c * most)}.
+     * Returns the maximum sum of a principal, given that the capped ones have exactly that. With {@code c} capped
+     * principals and a sum {@code s} of the others, {@code most = cap * (s + c * most)}.
      */
     private long most(Map<Integer, Long> sums, Set<Integer> capped) {
         long others = sums.entrySet().stream()

@@ -3,9 +3,9 @@ package io.murmur.hierarchical.voting.epoch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How much of all weight decides. It rises when voters were found to lie, since others may lie that were not found. */
+/** The share of the weight that is a quorum. It rises after evidence, since more Byzantine voters may be undetected. */
 public enum QuorumLevel {
-    /** More than two thirds: the least with which liars cannot decide two things at once. */
+    /** More than two thirds: the minimum that prevents conflicting decisions. */
     TWO_THIRDS(0, 0, 2, 3),
     /** Three quarters, after evidence against more than 5 % of the weight. */
     THREE_QUARTERS(1, 5, 3, 4),
@@ -26,13 +26,13 @@ public enum QuorumLevel {
         this.denominator = denominator;
     }
 
-    /** Returns the least weight that decides among voters with so much weight. */
+    /** Returns the quorum for a total weight. */
     long quorum(long total) {
         long share = (total * numerator + denominator - 1) / denominator;
         return Math.max(share, 2 * total / 3 + 1);
     }
 
-    /** Returns the level that evidence against a part of the weight asks for. */
+    /** Returns the level required after evidence against a part of the weight. */
     static QuorumLevel after(long accused, long total) {
         QuorumLevel level = TWO_THIRDS;
         for (QuorumLevel each : ALL) {
@@ -43,7 +43,7 @@ public enum QuorumLevel {
         return level;
     }
 
-    /** Returns the level below; the lowest stays. */
+    /** Returns the next lower level, or this one if it is the lowest. */
     QuorumLevel lower() {
         return ALL.get(Math.max(0, number - 1));
     }

@@ -11,35 +11,34 @@ import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authority's word that a passport of an agent holds no longer. It covers the agent's earlier passports too: a renewed one
- * replaces the file of the one before, which may not have ended yet.
+ * The authority's statement that an agent's passport is no longer valid. It also covers the agent's earlier passports,
+ * which a renewal overwrites on disk although they may not have expired.
  *
  * @param key the agent's public key
- * @param fromMillis the beginning of the passport, in milliseconds since 1970. Those that begin later are not revoked
- * @param atMillis when the authority revoked it. A voter that it names later has its vote again
- * @param untilMillis the moment from which on nobody needs to know this
- * @param signature the authority's, of {@link #subject}
+ * @param fromMillis the passport's start, in milliseconds since 1970. Passports that start later stay valid
+ * @param atMillis the time of the revocation. A voter that the authority names later regains its vote
+ * @param untilMillis the time from which the revocation may be discarded
+ * @param signature the authority's signature of {@link #subject}
  */
 public record Revocation(Bytes key, long fromMillis, long atMillis, long untilMillis, Bytes signature) {
     private static final int FORMAT = 1;
 
-    /** Returns the revocation of a passport, without a signature yet. */
+    /** Returns an unsigned revocation of a passport. */
     public static Revocation of(Passport passport, long atMillis, long untilMillis) {
         return new Revocation(passport.key(), passport.fromMillis(), atMillis, untilMillis, Bytes.NONE);
     }
 
-    /** Returns the same revocation with another signature. */
+    /** Returns a copy with the given signature. */
     public Revocation signed(Bytes by) {
         return new Revocation(key, fromMillis, atMillis, untilMillis, by);
     }
 
-    /** Returns what the authority signs. */
+    /** Returns the hash that the authority signs. */
     public Hash subject(Hasher hasher) {
         byte[] bytes = unsigned().toArray();
         return hasher.hash(Domain.REVOCATION, bytes, 0, bytes.length);
     }
 
-    /** Returns whether an authority signed it. */
     public boolean isBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {
         return signatures.isBy(authority, subject(hasher), signature);
     }
@@ -58,12 +57,12 @@ public record Revocation(Bytes key, long fromMillis, long atMillis, long untilMi
                 .u64(untilMillis);
     }
 
-    /** Returns the only encoding. */
+    /** Returns the canonical encoding. */
     public Bytes encode() {
         return unsigned().bytes(signature).toBytes();
     }
 
-    /** Reads a revocation; null if the bytes are none. Its signature may still be forged. */
+    /** Decodes a revocation; null if the bytes are malformed. Does not verify the signature. */
     public static @Nullable Revocation read(Bytes bytes) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);

@@ -11,32 +11,31 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How weights change: from what the chain says, and nothing else. So all voters come to the same epoch.
+ * Derives the next weights. It is a function of the chain alone, so all voters compute the same epoch.
  *
- * @param now the epoch that would end
- * @param blocks its last ones
- * @param hasher of the agent
+ * @param now the current epoch
+ * @param blocks its last blocks
  */
 public record Reweighting(Epoch now, List<Block> blocks, Hasher hasher) {
-    /** The blocks of an epoch that are looked at: fewer than agents keep. */
+    /** The number of recent blocks that count. Agents retain more. */
     public static final int BLOCKS = 200;
 
-    /** Weights change no sooner, unless a voter is to lose its vote. */
+    /** The minimum time between weight changes, unless a voter is barred. */
     public static final long DAY_MILLIS = 86_400_000;
 
-    /** A voter that lied has no vote for so long. */
+    /** How long an equivocating voter is barred. */
     static final long BARRED_MILLIS = 7 * DAY_MILLIS;
 
-    /** From nothing to all of a voter's honesty. */
+    /** The time in which honesty recovers from zero to full. */
     private static final long HONEST_MILLIS = 30 * DAY_MILLIS;
 
-    /** Presence counts in such steps, so that weights do not change for nothing. */
+    /** Presence is rounded to this step, so that noise does not change weights. */
     private static final int PRESENCE_STEP = 100;
 
-    /** From this presence on a voter counts as there. */
+    /** The minimum presence of a voter that counts as available. */
     private static final int PRESENT = 500;
 
-    /** Returns the epoch behind a block of a time with this report; null if nobody would have a vote. */
+    /** Returns the epoch that follows a block with this report and time; null if no voter would have a weight. */
     @Nullable
     public Epoch next(VoterReport report, long millis) {
         VoterSet voters = now.voterSet();
@@ -45,27 +44,27 @@ public record Reweighting(Epoch now, List<Block> blocks, Hasher hasher) {
         long accused = 0;
         for (int voter = 0; voter < voters.size(); voter++) {
             Standing before = now.voters().get(voter).standing();
-            Standing rested = rested(before, millis, heard == null ? before.presence() : heard[voter]);
+            Standing recovered = recovered(before, millis, heard == null ? before.presence() : heard[voter]);
             if (report.accused().get(voter)) {
                 accused += voters.weight(voter);
             }
             standings.add(
                     report.revoked().get(voter)
-                            ? barred(rested, rested.stake(), rested.honesty(), Standing.NEVER)
+                            ? barred(recovered, recovered.stake(), recovered.honesty(), Standing.NEVER)
                             : report.accused().get(voter)
-                                    ? barred(rested, rested.stake() / 2, 0, millis + BARRED_MILLIS)
-                                    : rested);
+                                    ? barred(recovered, recovered.stake() / 2, 0, millis + BARRED_MILLIS)
+                                    : recovered);
         }
         QuorumLevel level = QuorumLevel.after(accused, voters.total());
         if (level.compareTo(now.level()) < 0) {
             level = isOld(millis) ? now.level().lower() : now.level();
         }
         boolean hasVotes = Arrays.stream(now.rule().weights(standings)).anyMatch(weight -> weight > 0);
-        return hasVotes ? bearable(level, standings, millis) : null;
+        return hasVotes ? withReachableQuorum(level, standings, millis) : null;
     }
 
-    /** Returns the standing of a voter that did nothing wrong. */
-    private Standing rested(Standing before, long millis, int heard) {
+    /** Returns a voter's next standing, before any new penalty. */
+    private Standing recovered(Standing before, long millis, int heard) {
         long grown = before.honesty() + Standing.WHOLE * Math.max(0, millis - now.millis()) / HONEST_MILLIS;
         int mean = (before.presence() + heard) / 2;
         int presence = (mean + PRESENCE_STEP / 2) / PRESENCE_STEP * PRESENCE_STEP;
@@ -75,7 +74,7 @@ public record Reweighting(Epoch now, List<Block> blocks, Hasher hasher) {
                 before.stake(),
                 (int) Math.min(Standing.WHOLE, grown),
                 presence,
-                isBack ? now.number() : before.accusedIn(), // what its votes without weight said is settled too
+                isBack ? now.number() : before.accusedIn(), // also settles equivocations while it was barred
                 isBack ? 0 : before.backMillis());
     }
 
@@ -83,16 +82,16 @@ public record Reweighting(Epoch now, List<Block> blocks, Hasher hasher) {
         return new Standing(voter.principal(), stake, honesty, voter.presence(), now.number(), backMillis);
     }
 
-    /** Makes the epoch. Its quorum is only so high that the voters of late can reach it, and that any one may be missing. */
-    private Epoch bearable(QuorumLevel wanted, List<Standing> standings, long millis) {
+    /** Creates the epoch. Lowers the quorum until the available voters can reach it and any one voter may fail. */
+    private Epoch withReachableQuorum(QuorumLevel wanted, List<Standing> standings, long millis) {
         Epoch next = now.changed(millis, wanted, standings, hasher);
-        while (next.level() != QuorumLevel.TWO_THIRDS && !isBearable(next)) {
+        while (next.level() != QuorumLevel.TWO_THIRDS && !isReachable(next)) {
             next = now.changed(millis, next.level().lower(), standings, hasher);
         }
         return next;
     }
 
-    private static boolean isBearable(Epoch epoch) {
+    private static boolean isReachable(Epoch epoch) {
         long present = epoch.voters().stream()
                 .filter(voter -> voter.standing().presence() >= PRESENT)
                 .mapToLong(EpochVoter::weight)
@@ -104,13 +103,13 @@ public record Reweighting(Epoch now, List<Block> blocks, Hasher hasher) {
         return millis >= now.millis() + DAY_MILLIS;
     }
 
-    /** Returns whether it is time for an epoch that {@link #next} made: somebody loses its vote, or a day's weights differ. */
+    /** Returns whether an epoch from {@link #next} is due: a voter is barred, or the weights differ after a day. */
     public boolean isDue(VoterReport report, Epoch next) {
-        return now.changes() < Epoch.CHANGES_MAX - 1 && (report.bars() || (isOld(next.millis()) && isOther(next)));
+        return now.changes() < Epoch.CHANGES_MAX - 1 && (report.bars() || (isOld(next.millis()) && differs(next)));
     }
 
-    /** Returns whether the quorum is another one, or a voter's part of the weight differs by more than a twentieth of it. */
-    private boolean isOther(Epoch next) {
+    /** Returns whether the quorum level differs, or a voter's share of the weight changes by more than a twentieth. */
+    private boolean differs(Epoch next) {
         VoterSet before = now.voterSet();
         VoterSet after = next.voterSet();
         return now.level() != next.level()

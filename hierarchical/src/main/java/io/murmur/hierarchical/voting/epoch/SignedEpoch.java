@@ -11,37 +11,37 @@ import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An epoch, and the word of the swarm's authority for it. The first epoch has to be signed, and every certificate leads back to a
- * signed one.
+ * An epoch with the authority's signature, if it has one. The first epoch must be signed, and every certificate traces
+ * back to a signed epoch.
  *
- * @param signature the authority's, of {@link #subject}; {@link Bytes#NONE} for an epoch that follows from the chain alone
+ * @param signature the authority's signature of {@link #subject}; {@link Bytes#NONE} for an epoch derived from the
+ *     chain
  */
 public record SignedEpoch(Epoch epoch, Bytes signature) {
     private static final int EPOCH_BYTES_MAX = 0xFFFF;
 
-    /** Returns what the authority signs. */
+    /** Returns the hash that the authority signs. */
     public static Hash subject(Epoch epoch, Hasher hasher) {
         byte[] bytes = new byte[Hash.BYTES];
         epoch.hash().write(bytes, 0);
         return hasher.hash(Domain.AUTHORITY, bytes, 0, bytes.length);
     }
 
-    /** Returns whether it says to be signed. */
+    /** Returns whether there is a signature, valid or not. */
     public boolean isSigned() {
         return signature.length() > 0;
     }
 
-    /** Returns whether an authority signed it. */
     public boolean isBy(Bytes authority, SignatureCheck signatures, Hasher hasher) {
         return isSigned() && signatures.isBy(authority, subject(epoch, hasher), signature);
     }
 
-    /** Returns the only encoding. */
+    /** Returns the canonical encoding. */
     public Bytes encode() {
         return new RecordWriter().sized(epoch.encode()).sized(signature).toBytes();
     }
 
-    /** Reads a founding; null if the bytes are none. */
+    /** Decodes a signed epoch; null if the bytes are malformed. Does not verify the signature. */
     public static @Nullable SignedEpoch read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         Bytes encoded = from.sized(EPOCH_BYTES_MAX);

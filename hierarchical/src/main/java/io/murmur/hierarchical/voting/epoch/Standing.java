@@ -4,29 +4,29 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 
 /**
- * What a voter's weight follows from.
+ * The inputs of a voter's weight.
  *
- * @param principal the first voter of the person or team that answers for this one
- * @param stake what the authority gave it, in thousandths of a vote. Half of it is lost with each proven lie
- * @param honesty in thousandths: none after a proven lie, all after 30 days without one
- * @param presence how often the others heard it, in thousandths
- * @param accusedIn the number of the epoch that ended with the last accusation. What the voter did until then is settled
- * @param backMillis until then it has no vote, in milliseconds since 1970; {@link #NEVER} after its passport was revoked
+ * @param principal the index of the first voter of the same person or team
+ * @param stake assigned by the authority, in thousandths of a vote. Each proven equivocation halves it
+ * @param honesty in thousandths: zero after an equivocation, full after 30 days without one
+ * @param presence how often other voters heard from it, in thousandths
+ * @param accusedIn the number of the epoch that ended with its last accusation. Evidence up to that epoch is settled
+ * @param backMillis it is barred until then, in milliseconds since 1970; {@link #NEVER} after a revocation
  */
 public record Standing(int principal, int stake, int honesty, int presence, int accusedIn, long backMillis) {
-    /** All of a share. */
+    /** 100 %, in thousandths. */
     public static final int WHOLE = 1_000;
 
-    /** For a voter that only the authority can bring back. */
+    /** Bars a voter until the authority names it again. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** Returns the standing of a voter that the authority has just named. */
+    /** Returns the initial standing of a voter that the authority has just named. */
     static Standing named(int principal, int votes, int epoch) {
         int stake = WHOLE * Math.min(votes, Passport.WEIGHT_MAX);
         return new Standing(principal, stake, WHOLE, WHOLE, epoch - 1, 0);
     }
 
-    /** Returns whether it has no vote, whatever its stake. */
+    /** Returns whether the voter has no weight, regardless of its stake. */
     public boolean isBarred() {
         return backMillis > 0;
     }

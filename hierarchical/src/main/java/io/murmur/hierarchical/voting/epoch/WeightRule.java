@@ -6,18 +6,18 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How weights follow from the standing of voters. The epoch names its rule, so all agents compute the same. A rule uses whole
- * numbers alone, which are the same on every machine.
+ * Computes weights from standings. The epoch names its rule, and rules use only integer arithmetic, so all agents
+ * compute the same weights.
  */
 public enum WeightRule {
-    /** A vote counts as much as the voter's stake. */
+    /** Weight is proportional to stake. */
     STAKE(1) {
         @Override
         long[] shares(List<Standing> voters) {
             return voters.stream().mapToLong(Standing::stake).toArray();
         }
     },
-    /** 40 % by stake, 40 % by honesty, 20 % by presence, as far as {@link PrincipalCap} lets it. */
+    /** 40 % stake, 40 % honesty and 20 % presence, limited by {@link PrincipalCap}. */
     BALANCED(2) {
         @Override
         long[] shares(List<Standing> voters) {
@@ -29,7 +29,7 @@ public enum WeightRule {
         }
     };
 
-    /** All of the weight, before shares are made as small as they can be. */
+    /** The total of all shares before they are reduced. */
     private static final long ALL = 1_000_000;
 
     private static final List<WeightRule> RULES = List.of(values());
@@ -40,10 +40,10 @@ public enum WeightRule {
         this.number = number;
     }
 
-    /** Returns how much the vote of each counts in comparison with the others. All of them have a vote. */
+    /** Returns the relative weights of voters, all of which have a vote. */
     abstract long[] shares(List<Standing> voters);
 
-    /** Adds the part of the weight that is given by one measure. */
+    /** Adds the part of each share that one measure contributes. */
     private static void add(long[] shares, List<Standing> voters, ToIntFunction<Standing> measure, int percent) {
         long sum = voters.stream().mapToInt(measure).asLongStream().sum();
         for (int i = 0; i < shares.length; i++) {
@@ -52,7 +52,7 @@ public enum WeightRule {
         }
     }
 
-    /** Returns the weights of voters, 0 for those that have no vote. They are as small as they can be. */
+    /** Returns the weights, reduced to lowest terms; 0 for voters without a vote. */
     int[] weights(List<Standing> voters) {
         List<Standing> voting = voters.stream().filter(WeightRule::votes).toList();
         long[] shares = shares(voting);

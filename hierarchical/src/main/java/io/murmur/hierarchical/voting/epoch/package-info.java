@@ -1,4 +1,9 @@
-/** Voter sets, their weights, and passports. */
+/**
+ * Epochs, voter weights and passports.
+ *
+ * <p>Start with {@link io.murmur.hierarchical.voting.epoch.Epoch}. {@code WeightRule} computes weights from each
+ * voter's {@code Standing}, and {@code Reweighting} derives the next standings from the chain.
+ */
 @NullMarked
 package io.murmur.hierarchical.voting.epoch;
 

@@ -8,16 +8,16 @@ import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question as its author asked it. Its id follows from this, so a certificate means something only together with it.
+ * A question with its key and author. A block contains only the id, so a certificate needs this to be meaningful.
  *
- * @param key of the entry that holds the question
- * @param author the id of the agent that asks
+ * @param key the key of the question's entry
+ * @param author the id of the agent that asked
  */
 public record AskedQuestion(Hash id, Bytes key, Question question, long author) {
     private static final int KEY_BYTES_MAX = 512;
     private static final int QUESTION_BYTES_MAX = 16_384;
 
-    /** Returns the only encoding. */
+    /** Returns the canonical encoding. */
     public Bytes encode() {
         return new RecordWriter()
                 .u64(author)
@@ -26,7 +26,7 @@ public record AskedQuestion(Hash id, Bytes key, Question question, long author) 
                 .toBytes();
     }
 
-    /** Reads a question; null if the bytes are none. */
+    /** Decodes a question; null if the bytes are malformed. */
     public static @Nullable AskedQuestion read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         long author = from.u64();

@@ -10,12 +10,12 @@ import io.murmur.protocol.wire.RecordWriter;
 /**
  * One voter's answer to one question.
  *
- * @param epoch the number of the epoch in which the voter has this number
- * @param choice from 1 on
- * @param signature the voter's, of {@link #subject}
+ * @param epoch the number of the epoch that the voter's index refers to
+ * @param choice numbered from 1
+ * @param signature the voter's signature of {@link #subject}
  */
 public record Ballot(int epoch, int voter, Hash question, int choice, Bytes signature) {
-    /** Returns what the voter signs. */
+    /** Returns the hash that the voter signs. */
     public static Hash subject(Epoch epoch, Hash question, int choice, Hasher hasher) {
         byte[] bytes =
                 new RecordWriter().hash(epoch.hash()).hash(question).u8(choice).toArray();

@@ -4,9 +4,9 @@ import io.murmur.hierarchical.voting.epoch.SignedEpoch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An epoch that has begun.
+ * An epoch that has started.
  *
- * @param founding the epoch, with the authority's signature if there is one
- * @param namedBy the certificate of the block behind which it began; null for the first, and for one that the authority named
+ * @param founding the epoch, with the authority's signature if it has one
+ * @param namedBy the certificate of the block that named it; null for the first epoch
  */
 public record BegunEpoch(SignedEpoch founding, @Nullable Certificate namedBy) {}

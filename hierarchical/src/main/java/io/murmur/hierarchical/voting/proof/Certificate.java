@@ -19,27 +19,26 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decided block with the signatures of a quorum.
+ * A decided block with a quorum of precommits. CometBFT calls the precommits a commit.
  *
  * @param round the round of the precommits
- * @param precommits for the block, by ascending voter
+ * @param precommits by ascending voter
  */
 public record Certificate(Block block, int round, List<Vote> precommits) {
     private static final int FORMAT = 1;
     private static final int BLOCK_BYTES_MAX = 0x4000;
 
-    /** Returns the certificate of a decision. */
     public static Certificate of(Decision decision) {
         List<Vote> precommits = decision.precommits();
         return new Certificate(decision.block(), precommits.getFirst().round(), precommits);
     }
 
-    /** Returns whether voters of an epoch that make a quorum signed the block. */
+    /** Returns whether a quorum of the epoch's voters signed the block. */
     public boolean isOf(Epoch epoch, SignatureCheck signatures, Hasher hasher) {
         return new CertificateCheck(signatures, hasher).refusal(this, epoch) == null;
     }
 
-    /** Returns the only encoding. */
+    /** Returns the canonical encoding. */
     public Bytes encode() {
         RecordWriter to = new RecordWriter().u8(FORMAT).sized(Bytes.of(block.encode()));
         to.u16(round).u16(precommits.size());
@@ -47,7 +46,7 @@ public record Certificate(Block block, int round, List<Vote> precommits) {
         return to.toBytes();
     }
 
-    /** Reads a certificate; null if the bytes are none. Its signatures may still be forged. */
+    /** Decodes a certificate; null if the bytes are malformed. Does not verify the signatures. */
     public static @Nullable Certificate read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);

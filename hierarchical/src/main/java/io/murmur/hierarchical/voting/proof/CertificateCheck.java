@@ -13,53 +13,48 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Checks certificates as a stranger does, who trusts the authority of the swarm and no agent. */
+/** Verifies certificates for a third party that trusts the swarm's authority and no agent. */
 public final class CertificateCheck {
     private final SignatureCheck signatures;
     private final Hasher hasher;
 
-    /** Why a certificate proves nothing. */
+    /** Why a certificate is rejected. */
     public enum Refusal {
-        /** The bytes are no record of a decision. */
+        /** The bytes are not a valid {@link DecisionProof}. */
         UNREADABLE,
-        /** The authority did not sign the voters. */
+        /** The authority did not sign the voter set. */
         OTHER_AUTHORITY,
-        /** The block is of an epoch with other voters. */
+        /** The block belongs to another epoch. */
         OTHER_EPOCH,
-        /** A result is not the one that its answers give. */
+        /** An outcome does not match its answers. */
         FALSE_COUNT,
-        /** Somebody signed that is no voter. */
+        /** A signer is not in the voter set. */
         UNKNOWN_VOTER,
-        /** The voters that signed make no quorum. */
+        /** The signers are not a quorum. */
         NO_QUORUM,
-        /** A voter did not sign this block. */
+        /** A signature is invalid. */
         FORGED_SIGNATURE,
-        /** The block has no result of this question. */
+        /** The block has no result for this question. */
         OTHER_QUESTION,
-        /** Too few of the voters that signed still have a vote. */
+        /** Too few of the signers still have a vote. */
         FORMER_VOTERS
     }
 
-    /** What came of a check. */
+    /** The outcome of a verification. */
     public sealed interface Finding {
-        /**
-         * The voters agreed on this.
-         *
-         * @param result that of the question
-         */
+        /** The proof is valid, and the question has this result. */
         record Accepted(DecisionProof decision, Question question, QuestionResult result) implements Finding {}
 
-        /** This proves nothing. */
+        /** The proof is invalid. */
         record Refused(Refusal why) implements Finding {}
     }
 
-    /** Makes a check that uses the signatures and hashes of a host. */
     public CertificateCheck(SignatureCheck signatures, Hasher hasher) {
         this.signatures = signatures;
         this.hasher = hasher;
     }
 
-    /** Checks the encoding of a {@link DecisionProof} against the public key of an authority. */
+    /** Verifies an encoded {@link DecisionProof} against an authority's public key. */
     public Finding check(Bytes encoded, Bytes authority) {
         DecisionProof decision = DecisionProof.read(encoded, hasher);
         Question question = decision == null ? null : Question.read(decision.encodedQuestion());
@@ -82,8 +77,9 @@ public final class CertificateCheck {
     }
 
     /**
-     * Returns whether a decision that {@link #check} accepted can be trusted although former voters keep their keys. Its signers
-     * must have more than a third of the present weight, so that one is honest, unless the authority named them later.
+     * Returns whether a proof that {@link #check} accepted is trustworthy although former voters retain their keys. Its
+     * signers need more than a third of the current weight, which includes an honest voter, unless the authority named
+     * them after the given epoch.
      */
     public static boolean isByPresentVoters(DecisionProof decision, Epoch present) {
         Epoch deciding = decision.trail().end();
@@ -97,7 +93,7 @@ public final class CertificateCheck {
         return deciding.naming() > present.naming() || voters.hasHonest(weight);
     }
 
-    /** Returns why a trail does not lead from an epoch of the authority to its end; null if it does. */
+    /** Verifies each link from the authority's epoch to the trail's end. Returns null if the trail is valid. */
     public @Nullable Refusal refusal(EpochTrail trail, Bytes authority) {
         if (!trail.start().isBy(authority, signatures, hasher)) {
             return Refusal.OTHER_AUTHORITY;
@@ -128,7 +124,7 @@ public final class CertificateCheck {
         return named ? new Finding.Accepted(decision, question, result) : new Finding.Refused(Refusal.FALSE_COUNT);
     }
 
-    /** Returns why a certificate proves nothing about its block; null if voters of this epoch that make a quorum signed it. */
+    /** Verifies a certificate against an epoch. Returns null if a quorum of its voters signed a consistent block. */
     public @Nullable Refusal refusal(Certificate certificate, Epoch epoch) {
         VoterSet voters = epoch.voterSet();
         Block block = certificate.block();
@@ -136,21 +132,21 @@ public final class CertificateCheck {
         if (block.epoch() != epoch.number()) {
             return Refusal.OTHER_EPOCH;
         }
-        if (!block.addsUp(voters)) {
+        if (!block.isConsistent(voters)) {
             return Refusal.FALSE_COUNT;
         }
         if (precommits.stream().anyMatch(vote -> vote.voter() >= voters.size())) {
             return Refusal.UNKNOWN_VOTER;
         }
-        // counted first, because signatures cost far more
+        // check the weight first, because signatures are expensive
         if (!voters.decides(precommits.stream()
                 .mapToLong(vote -> voters.weight(vote.voter()))
                 .sum())) {
             return Refusal.NO_QUORUM;
         }
-        boolean genuine = precommits.stream()
+        boolean authentic = precommits.stream()
                 .allMatch(vote -> signatures.isBy(
                         epoch.voters().get(vote.voter()).key(), vote.subject(epoch.hash(), hasher), vote.signature()));
-        return genuine ? null : Refusal.FORGED_SIGNATURE;
+        return authentic ? null : Refusal.FORGED_SIGNATURE;
     }
 }

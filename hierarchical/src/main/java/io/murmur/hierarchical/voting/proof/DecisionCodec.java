@@ -19,7 +19,7 @@ import io.murmur.protocol.wire.RecordWriter;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads what voters tell each other. Each message has one encoding. */
+/** Encodes and decodes the messages between voters. Each message has exactly one encoding. */
 public final class DecisionCodec {
     private static final int BALLOT = 1;
     private static final int PROPOSAL = 2;
@@ -32,9 +32,9 @@ public final class DecisionCodec {
 
     private DecisionCodec() {}
 
-    /** What a message holds: a {@link Ballot}, a {@link Signed}, a {@link Missing} or {@link MissingBallots}. */
+    /** A message: a {@link Ballot}, a {@link Signed}, a {@link Missing} or a {@link MissingBallots}. */
     public sealed interface Content {
-        /** Returns the number of the epoch whose voters it is for. */
+        /** Returns the number of the epoch that the message belongs to. */
         int epoch();
 
         record OfBallot(Ballot ballot) implements Content {
@@ -102,7 +102,7 @@ public final class DecisionCodec {
         to.set(missing.prevoters()).set(missing.precommitters());
     }
 
-    /** Reads a message; null if the bytes are none. Its signature may still be forged. */
+    /** Decodes a message; null if the bytes are malformed. Does not verify the signature. */
     public static @Nullable Content read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == Family.DECISION);

@@ -8,12 +8,12 @@ import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to one question with all that a stranger needs to check it, beside the public key of the swarm's authority.
+ * The result of one question, verifiable with only the authority's public key.
  *
  * @param trail leads to the epoch whose voters decided
  * @param questionKey the key of the question's entry
- * @param encodedQuestion the value of that entry. Its id is a hash of these very bytes
- * @param certificate of the block with the result
+ * @param encodedQuestion the entry's value, byte for byte, since the id is its hash
+ * @param certificate the certificate of the block with the result
  */
 public record DecisionProof(EpochTrail trail, Bytes questionKey, Bytes encodedQuestion, Certificate certificate) {
     private static final int FORMAT = 1;
@@ -24,9 +24,9 @@ public record DecisionProof(EpochTrail trail, Bytes questionKey, Bytes encodedQu
         return Question.id(questionKey.toArray(), encodedQuestion, hasher);
     }
 
-    /** Returns the only encoding. */
+    /** Returns the canonical encoding. */
     public Bytes encode() {
-        // a certificate of a thousand voters is longer than the sized fields may be
+        // a certificate of a thousand voters exceeds the limit of a sized field
         Bytes last = certificate.encode();
         RecordWriter to = new RecordWriter().u8(FORMAT);
         trail.write(to);
@@ -37,7 +37,7 @@ public record DecisionProof(EpochTrail trail, Bytes questionKey, Bytes encodedQu
                 .toBytes();
     }
 
-    /** Reads a record; null if the bytes are none. {@link CertificateCheck} says whether it is true. */
+    /** Decodes a proof; null if the bytes are malformed. {@link CertificateCheck} verifies it. */
     public static @Nullable DecisionProof read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);

@@ -13,40 +13,40 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from an epoch that the authority signed to a later one. In each epoch on the way the voters agreed on the next.
+ * The chain of trust from an epoch that the authority signed to a later one. Each epoch's voters certify the next.
  *
- * @param start the signed one
- * @param links the epochs behind it, up to the last
+ * @param start the signed epoch
+ * @param links the epochs after it, in order
  */
 public record EpochTrail(SignedEpoch start, List<Link> links) {
     private static final int EPOCH_BYTES_MAX = 0xFFFF;
 
     /**
-     * The next epoch.
+     * One change of epoch.
      *
-     * @param certificate of the block that names it, by the voters of the epoch before
+     * @param certificate the previous voters' certificate of the block that names the epoch
      */
     public record Link(Certificate certificate, Epoch epoch) {}
 
-    /** Returns the way to the epoch with a number; null if an agent does not know all of it. */
-    public static @Nullable EpochTrail to(int number, NavigableMap<Integer, BegunEpoch> begun) {
+    /** Returns the trail to the epoch with a number; null if part of it is unknown. */
+    public static @Nullable EpochTrail to(int number, NavigableMap<Integer, BegunEpoch> started) {
         List<Link> links = new ArrayList<>();
         for (Map.Entry<Integer, BegunEpoch> each :
-                begun.headMap(number, true).descendingMap().entrySet()) {
-            SignedEpoch founding = each.getValue().founding();
+                started.headMap(number, true).descendingMap().entrySet()) {
+            SignedEpoch signedEpoch = each.getValue().founding();
             Certificate namedBy = each.getValue().namedBy();
-            if (founding.isSigned()) {
-                return new EpochTrail(founding, List.copyOf(links.reversed()));
+            if (signedEpoch.isSigned()) {
+                return new EpochTrail(signedEpoch, List.copyOf(links.reversed()));
             }
             if (namedBy == null) {
                 return null;
             }
-            links.add(new Link(namedBy, founding.epoch()));
+            links.add(new Link(namedBy, signedEpoch.epoch()));
         }
         return null;
     }
 
-    /** Returns the epoch to which it leads. */
+    /** Returns the last epoch. */
     public Epoch end() {
         return links.isEmpty() ? start.epoch() : links.getLast().epoch();
     }
@@ -59,7 +59,6 @@ public record EpochTrail(SignedEpoch start, List<Link> links) {
         }
     }
 
-    /** Reads a trail; null if there is none. {@link CertificateCheck} says whether it is true. */
     static @Nullable EpochTrail read(RecordReader from, Hasher hasher) {
         SignedEpoch start = SignedEpoch.read(from.sized(EPOCH_BYTES_MAX), hasher);
         List<Link> links = new ArrayList<>();
@@ -74,14 +73,14 @@ public record EpochTrail(SignedEpoch start, List<Link> links) {
         return start == null ? null : new EpochTrail(start, List.copyOf(links));
     }
 
-    /** Returns the only encoding. */
+    /** Returns the canonical encoding. */
     public Bytes encode() {
         RecordWriter to = new RecordWriter();
         write(to);
         return to.toBytes();
     }
 
-    /** Reads a trail; null if the bytes are none. */
+    /** Decodes a trail; null if the bytes are malformed. {@link CertificateCheck} verifies it. */
     public static @Nullable EpochTrail read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         EpochTrail trail = read(from, hasher);

@@ -15,28 +15,28 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two messages that one voter signed, although an honest one signs only one of the kind. Its disk remembers what it signed, also
- * through a crash. So either it lies, or its key was copied. Anybody can check this again.
+ * Evidence of equivocation: two conflicting messages signed by one voter. An honest voter persists a message before
+ * sending it, so this voter is Byzantine or its key was copied. Any third party can verify it.
  *
- * @param lie what the two messages are
- * @param epoch the number of the epoch in which the voter has this number
- * @param one the message whose bytes come first
+ * @param lie the type of the two messages
+ * @param epoch the number of the epoch that the voter's index refers to
+ * @param one the message whose bytes sort first
  */
 public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
     private static final int FORMAT = 1;
     private static final int MESSAGE_BYTES_MAX = 2_048;
 
-    /** What a voter signed twice. */
+    /** The type of the conflicting messages. */
     public enum Lie {
-        /** Two answers to one question. */
+        /** Two ballots for one question. */
         ANSWERS,
-        /** Two blocks, proposed in one round. */
+        /** Two proposals in one round. */
         PROPOSALS,
-        /** Two votes for different blocks in one round. */
+        /** Two prevotes or two precommits in one round. */
         VOTES
     }
 
-    /** Returns the evidence of two messages; null if an honest voter may have signed both. */
+    /** Returns the evidence that two messages form; null if they do not conflict. */
     public static @Nullable Evidence of(Content one, Content other) {
         Lie lie = lie(one, other);
         Bytes first = DecisionCodec.write(one);
@@ -60,8 +60,8 @@ public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
             return null;
         }
         if (one instanceof Content.OfBallot(var first) && other instanceof Content.OfBallot(var second)) {
-            boolean isTwice = first.question().equals(second.question()) && first.choice() != second.choice();
-            return isTwice ? Lie.ANSWERS : null;
+            boolean conflicts = first.question().equals(second.question()) && first.choice() != second.choice();
+            return conflicts ? Lie.ANSWERS : null;
         }
         return one instanceof Content.OfAgreement(var _, var first)
                         && other instanceof Content.OfAgreement(var _, var second)
@@ -83,7 +83,7 @@ public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
                 : null;
     }
 
-    /** Returns whether the voter of this epoch signed both messages. */
+    /** Returns whether the accused voter of this epoch signed both messages. */
     public boolean proves(Epoch of, SignatureCheck signatures, Hasher hasher) {
         return of.number() == epoch
                 && voter < of.voters().size()
@@ -105,12 +105,12 @@ public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
         };
     }
 
-    /** Returns the only encoding. */
+    /** Returns the canonical encoding. */
     public Bytes encode() {
         return new RecordWriter().u8(FORMAT).sized(one).sized(other).toBytes();
     }
 
-    /** Reads evidence; null if the bytes are none. Its signatures may still be forged. */
+    /** Decodes evidence; null if the bytes are malformed. Does not verify the signatures. */
     public static @Nullable Evidence read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);

@@ -4,8 +4,8 @@ import io.murmur.protocol.merkle.Hash;
 import java.util.BitSet;
 
 /**
- * Says which ballots for a question a voter has. Another one answers with those that it lacks.
+ * A request for the ballots of a question that the requester lacks.
  *
- * @param voters whose ballots are there
+ * @param voters the voters whose ballots it already has
  */
 public record MissingBallots(int epoch, Hash question, BitSet voters) {}

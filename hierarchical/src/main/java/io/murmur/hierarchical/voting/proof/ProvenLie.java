@@ -9,20 +9,20 @@ import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evidence with all that a stranger needs to check it, beside the public key of the swarm's authority.
+ * Evidence of equivocation, verifiable with only the authority's public key.
  *
- * @param trail leads to the epoch in which the voter lied
+ * @param trail leads to the epoch of the equivocation
  */
 public record ProvenLie(EpochTrail trail, Evidence evidence) {
     private static final int FORMAT = 1;
     private static final int EVIDENCE_BYTES_MAX = 0xFFFF;
 
-    /** Returns the public key of the voter that lied. */
+    /** Returns the accused voter's public key. */
     public Bytes key() {
         return trail.end().voters().get(evidence.voter()).key();
     }
 
-    /** Returns why this proves nothing to somebody who trusts an authority; null if the voter lied. */
+    /** Verifies the trail and the evidence against an authority's public key. Returns null if both are valid. */
     public @Nullable Refusal refusal(Bytes authority, SignatureCheck signatures, Hasher hasher) {
         Refusal refusal = new CertificateCheck(signatures, hasher).refusal(trail, authority);
         if (refusal != null) {
@@ -31,14 +31,14 @@ public record ProvenLie(EpochTrail trail, Evidence evidence) {
         return evidence.proves(trail.end(), signatures, hasher) ? null : Refusal.FORGED_SIGNATURE;
     }
 
-    /** Returns the only encoding. */
+    /** Returns the canonical encoding. */
     public Bytes encode() {
         RecordWriter to = new RecordWriter().u8(FORMAT);
         trail.write(to);
         return to.sized(evidence.encode()).toBytes();
     }
 
-    /** Reads a proof; null if the bytes are none. {@link #refusal} says whether it is true. */
+    /** Decodes a proof; null if the bytes are malformed. {@link #refusal} verifies it. */
     public static @Nullable ProvenLie read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);

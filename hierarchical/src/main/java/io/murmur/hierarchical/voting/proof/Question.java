@@ -11,30 +11,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the voters are asked. It spreads as an entry, under a key that only its author may write.
+ * A question to the voters. It spreads as an entry under a key that only its author may write.
  *
- * @param text for humans
- * @param choices one of them is the answer; a voter says its place, from 1 on
- * @param endMillis from then on the ballots are counted, in milliseconds since 1970. They are counted earlier if a quorum
- *     has chosen the same
+ * @param text human-readable
+ * @param choices a ballot selects one by its position, from 1
+ * @param endMillis the deadline, in milliseconds since 1970. The question closes earlier if a choice has a quorum
  */
 public record Question(String text, List<String> choices, long endMillis) {
-    /** The choices of a question for which no others are named. */
+    /** The default choices. */
     public static final List<String> YES_OR_NO = List.of("accept", "reject", "abstain");
 
-    /** The longest text, in bytes of UTF-8. */
+    /** The maximum length of the text, in UTF-8 bytes. */
     public static final int TEXT_BYTES_MAX = 4_096;
 
-    /** The longest choice, in bytes of UTF-8. */
+    /** The maximum length of a choice, in UTF-8 bytes. */
     public static final int CHOICE_BYTES_MAX = 128;
 
-    /** The longest time that a question stays open: 366 days. */
+    /** The maximum time that a question stays open: 366 days. */
     public static final long OPEN_MILLIS_MAX = 366 * 86_400_000L;
 
     private static final int FORMAT = 1;
     private static final int CHOICES_MIN = 2;
 
-    /** Returns the end that applies to a question which is asked at a time with this end. */
+    /** Caps a deadline at {@link #OPEN_MILLIS_MAX} after the time of asking. */
     public static long limitEnd(long endMillis, long askedMillis) {
         return Math.min(endMillis, askedMillis + OPEN_MILLIS_MAX);
     }
@@ -47,7 +46,7 @@ public record Question(String text, List<String> choices, long endMillis) {
         return to.toBytes();
     }
 
-    /** Reads a question; null if the bytes are none. */
+    /** Decodes a question; null if the bytes are malformed. */
     public static @Nullable Question read(Bytes bytes) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);
@@ -59,7 +58,7 @@ public record Question(String text, List<String> choices, long endMillis) {
         return from.isWhole() ? new Question(text, choices, endMillis) : null;
     }
 
-    /** Returns the id of a question: the hash of its key and its text. So nobody can change it. */
+    /** Returns a question's id: the hash of its key and its encoding, so any change makes it another question. */
     public static Hash id(byte[] key, Bytes question, Hasher hasher) {
         byte[] both = new RecordWriter().sized(Bytes.of(key)).bytes(question).toArray();
         return hasher.hash(Domain.QUESTION, both, 0, both.length);

@@ -1,4 +1,9 @@
-/** Questions, ballots, certificates and evidence, with their encoding. */
+/**
+ * Questions, ballots, certificates and evidence, with their encodings.
+ *
+ * <p>{@link io.murmur.hierarchical.voting.proof.CertificateCheck} verifies a result without an agent.
+ * {@link io.murmur.hierarchical.voting.proof.DecisionCodec} encodes the messages between voters.
+ */
 @NullMarked
 package io.murmur.hierarchical.voting.proof;
 

@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a timer of an agreement is for. The token of the timer holds all of it, so a timer that was overtaken is recognised.
+ * A consensus timer. All fields are packed into the token, so a stale timer can be recognised.
  *
- * @param height the lower bits of the height at which it was set
- * @param step the step that ends; null if the voter is to try again what it could not save
+ * @param height the low bits of the height at which it was set
+ * @param step the step that times out; null for the retry of a failed write
  */
 record AgreementTimer(long height, int round, @Nullable Step step) {
     private static final List<Step> STEPS = List.of(Step.PROPOSE, Step.PREVOTE, Step.PRECOMMIT);

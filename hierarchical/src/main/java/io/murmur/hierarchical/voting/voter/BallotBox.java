@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** A voter's part in answering questions: it signs its own ballots, and takes those of the others. */
+/** Casts this voter's ballots and verifies those of other voters, for one epoch. */
 final class BallotBox {
     private final AgentContext local;
     private final OwnSignature own;
@@ -23,21 +23,21 @@ final class BallotBox {
     private final Epoch epoch;
     private final Questions questions;
     private final int self;
-    private final OwnBallots answers;
-    private final Consumer<Ballot> sending;
-    private final BiConsumer<Content, Content> accusing;
+    private final OwnBallots ownBallots;
+    private final Consumer<Ballot> broadcast;
+    private final BiConsumer<Content, Content> onEquivocation;
     private long taken;
 
-    /** Whether there may be answers of an earlier epoch that are not given in this one yet. */
-    private boolean hasToRepeat;
+    /** Whether choices from an earlier epoch may still need a ballot in this one. */
+    private boolean needsRecast;
 
     /**
-     * The part of a voter in an epoch.
+     * Creates the ballot box of one voter.
      *
-     * @param self its number among the voters
-     * @param answers what it has answered so far
-     * @param sending sends a ballot to all other voters
-     * @param accusing takes two ballots of one voter that contradict each other
+     * @param self the voter's index
+     * @param ownBallots the ballots that it has signed so far
+     * @param broadcast broadcasts a ballot to the other voters
+     * @param onEquivocation receives two conflicting ballots of one voter
      */
     BallotBox(
             AgentContext local,
@@ -46,56 +46,56 @@ final class BallotBox {
             Epoch epoch,
             Questions questions,
             int self,
-            OwnBallots answers,
-            Consumer<Ballot> sending,
-            BiConsumer<Content, Content> accusing) {
+            OwnBallots ownBallots,
+            Consumer<Ballot> broadcast,
+            BiConsumer<Content, Content> onEquivocation) {
         this.local = local;
         this.own = own;
         this.signatures = signatures;
         this.epoch = epoch;
         this.questions = questions;
         this.self = self;
-        this.answers = answers;
-        this.sending = sending;
-        this.accusing = accusing;
+        this.ownBallots = ownBallots;
+        this.broadcast = broadcast;
+        this.onEquivocation = onEquivocation;
     }
 
-    /** Returns how many ballots of others came so far. */
+    /** Returns the number of ballots accepted from other agents. */
     long taken() {
         return taken;
     }
 
-    /** Takes a new question. This voter may have answered it before a restart. */
+    /** Handles a new question, which this voter may have answered before a restart. */
     void asked(OpenQuestion question) {
-        Ballot before = answers.of(question.id(), epoch.number(), self);
+        Ballot before = ownBallots.of(question.id(), epoch.number(), self);
         if (before != null) {
             question.add(before);
-        } else if (answers.choice(question.id()) > 0) {
-            hasToRepeat = true;
+        } else if (ownBallots.choice(question.id()) > 0) {
+            needsRecast = true;
         }
     }
 
-    /** Takes the news that this epoch begins, in which ballots of the one before do not count. */
-    void answerAgain() {
-        hasToRepeat = true;
+    /** Requests new ballots for earlier choices, since ballots of the previous epoch no longer count. */
+    void recastBallots() {
+        needsRecast = true;
     }
 
-    /** Answers again as in an earlier epoch, unless that is done. If the disk fails, it is tried again later. */
+    /** Casts the choices of an earlier epoch again, if needed. After a failed write, the next call retries. */
     void repeat() {
-        if (!hasToRepeat) {
+        if (!needsRecast) {
             return;
         }
         List<Ballot> ballots = new ArrayList<>();
         for (OpenQuestion question : questions.all()) {
-            int choice = answers.choice(question.id());
+            int choice = ownBallots.choice(question.id());
             if (choice > 0 && question.ballot(self) == null) {
                 ballots.add(signed(question.id(), choice));
             }
         }
-        hasToRepeat = !ballots.isEmpty() && !isCast(ballots);
+        needsRecast = !ballots.isEmpty() && !tryCast(ballots);
     }
 
-    /** Answers a question, once and for all. The ballot is on disk before it is sent. */
+    /** Casts an irrevocable ballot. It is persisted before it is sent. */
     VoteOutcome vote(Hash id, int choice) {
         OpenQuestion question = questions.get(id);
         if (question == null) {
@@ -105,11 +105,11 @@ final class BallotBox {
             return VoteOutcome.NO_SUCH_CHOICE;
         }
         Ballot counted = question.ballot(self);
-        int before = counted == null ? answers.choice(id) : counted.choice();
+        int before = counted == null ? ownBallots.choice(id) : counted.choice();
         if (before > 0 && before != choice) {
             return VoteOutcome.ANSWERED;
         }
-        return counted != null || isCast(List.of(signed(id, choice))) ? VoteOutcome.CAST : VoteOutcome.NOT_SAVED;
+        return counted != null || tryCast(List.of(signed(id, choice))) ? VoteOutcome.CAST : VoteOutcome.NOT_SAVED;
     }
 
     private Ballot signed(Hash question, int choice) {
@@ -117,9 +117,9 @@ final class BallotBox {
         return new Ballot(epoch.number(), self, question, choice, own.sign(subject));
     }
 
-    /** Keeps ballots, and then sends them. Returns whether that was possible. */
-    private boolean isCast(List<Ballot> ballots) {
-        if (!answers.keep(ballots)) {
+    /** Persists ballots, then broadcasts them. Returns false if the write failed. */
+    private boolean tryCast(List<Ballot> ballots) {
+        if (!ownBallots.keep(ballots)) {
             return false;
         }
         for (Ballot ballot : ballots) {
@@ -128,12 +128,12 @@ final class BallotBox {
                 question.add(ballot);
             }
             local.observe(new DecisionEvent.Voted(ballot.question(), ballot.choice()));
-            sending.accept(ballot);
+            broadcast.accept(ballot);
         }
         return true;
     }
 
-    /** Takes a ballot that another agent brought. Returns whether it is new and genuine. */
+    /** Handles a received ballot. Returns whether it is new and valid. */
     boolean take(Ballot ballot, long sender) {
         OpenQuestion question = questions.get(ballot.question());
         if (question == null || question.knows(ballot)) {
@@ -149,13 +149,13 @@ final class BallotBox {
             return false;
         }
         taken++;
-        if (ballot.voter() == self && answers.choice(ballot.question()) == 0) {
-            // signed before this agent was restored from a backup; it must repeat the answer in later epochs
-            boolean _ = answers.keep(List.of(ballot));
+        if (ballot.voter() == self && ownBallots.choice(ballot.question()) == 0) {
+            // signed before this agent was restored from a backup; later epochs must repeat the choice
+            boolean _ = ownBallots.keep(List.of(ballot));
         }
         Ballot before = question.add(ballot);
         if (before != null) {
-            accusing.accept(new Content.OfBallot(before), new Content.OfBallot(ballot));
+            onEquivocation.accept(new Content.OfBallot(before), new Content.OfBallot(ballot));
         }
         return true;
     }

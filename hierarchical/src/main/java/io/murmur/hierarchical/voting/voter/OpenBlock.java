@@ -29,41 +29,43 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The block that the voters agree on now, as one of them sees it. */
+/** Hosts the agreement for one height: builds this voter's proposals, and evaluates those of others. */
 public final class OpenBlock implements AgreementHost {
     public static final String STATE = "state";
 
-    /** From this round on a new block has one result: a result that other voters cannot judge must not block the rest. */
+    /**
+     * From this round on a new block has one result, so that one which others cannot evaluate does not block the rest.
+     */
     private static final int SINGLE_RESULT_ROUND = 3;
 
-    /** The results of a block that voters' questions get first. */
+    /** The number of results per block for which voters' questions have priority. */
     private static final int RESULTS_OF_VOTERS = 4;
 
     private final Chain chain;
     private final Questions questions;
-    private final Surroundings around;
+    private final Surroundings context;
     private final Agreement agreement;
     private final Exchange exchange;
 
-    /** What the agreement needs of the agent. */
+    /** The services that the agreement needs from the agent. */
     interface Surroundings {
-        /** Returns the time of the agent's wall clock. */
+        /** Returns the agent's wall-clock time. */
         long nowMillis();
 
         long clockMillis();
 
-        /** Returns whether a block is worth while without results. */
+        /** Returns whether a block is needed even without results. */
         boolean isUrgent(long millis);
 
-        /** Returns what a new block should say about voters. */
+        /** Returns the report and the next epoch for a new block. */
         NextEpoch.Plan plan(long millis);
 
-        /** Judges what a proposed block says about voters. */
+        /** Evaluates the report and the next epoch of a proposed block. */
         Judgement judge(Block block);
 
         Hasher hasher();
 
-        /** Returns an index below a size: the first one half of the time, else any. */
+        /** Returns an index below {@code size}: 0 half of the time, and otherwise a uniformly random one. */
         int randomIndex(int size);
 
         Bytes sign(Hash subject);
@@ -78,22 +80,17 @@ public final class OpenBlock implements AgreementHost {
         void scheduleRetry(long delayNanos);
     }
 
-    /**
-     * Begins to agree.
-     *
-     * @param self the agent's number among the voters
-     * @param state what it last kept at this height
-     */
+    /** {@code state} is the state last persisted at this height. */
     OpenBlock(
             Chain chain,
             Questions questions,
             int self,
             VoterState state,
             DecisionSettings settings,
-            Surroundings around) {
+            Surroundings context) {
         this.chain = chain;
         this.questions = questions;
-        this.around = around;
+        this.context = context;
         this.agreement = new Agreement(chain.voters(), self, chain.epoch().seed(), state, settings.agreement(), this);
         this.exchange = new Exchange(agreement, self);
     }
@@ -106,7 +103,7 @@ public final class OpenBlock implements AgreementHost {
         return agreement;
     }
 
-    /** Returns the next question for lost messages. */
+    /** Returns the next retransmission request. */
     Missing ask() {
         return exchange.ask();
     }
@@ -115,7 +112,7 @@ public final class OpenBlock implements AgreementHost {
         return exchange.answer(missing);
     }
 
-    /** Returns the results that there are already for questions of some authors, in the order in which they were asked. */
+    /** Returns the results of the ripe questions of some authors, oldest first. */
     static Stream<QuestionResult> ripe(Questions questions, Chain chain, long nowMillis, LongPredicate authors) {
         return questions.all().stream()
                 .filter(question -> authors.test(question.asked().author()) && questions.isUndecided(question))
@@ -125,7 +122,7 @@ public final class OpenBlock implements AgreementHost {
 
     /** Selects the results for a block of this round. */
     private List<QuestionResult> select(int round) {
-        long nowMillis = around.nowMillis(); // not the block's time, which may be ahead of all clocks
+        long nowMillis = context.nowMillis(); // not the block's time, which may be ahead of all clocks
         Stream<QuestionResult> results = Stream.concat(
                         ripe(questions, chain, nowMillis, chain::isVoter).limit(RESULTS_OF_VOTERS),
                         ripe(questions, chain, nowMillis, _ -> true))
@@ -134,17 +131,17 @@ public final class OpenBlock implements AgreementHost {
             return results.limit(Block.RESULTS_MAX).toList();
         }
         List<QuestionResult> all = results.toList();
-        return all.isEmpty() ? all : List.of(all.get(around.randomIndex(all.size())));
+        return all.isEmpty() ? all : List.of(all.get(context.randomIndex(all.size())));
     }
 
     @Override
     public @Nullable Block propose() {
-        long millis = Math.max(around.nowMillis(), chain.millis());
+        long millis = Math.max(context.nowMillis(), chain.millis());
         List<QuestionResult> results = select(agreement.state().round());
-        if (results.isEmpty() && !around.isUrgent(millis)) {
+        if (results.isEmpty() && !context.isUrgent(millis)) {
             return null;
         }
-        NextEpoch.Plan plan = around.plan(millis);
+        NextEpoch.Plan plan = context.plan(millis);
         return Block.of(
                 chain.epoch().number(),
                 chain.height(),
@@ -153,26 +150,26 @@ public final class OpenBlock implements AgreementHost {
                 results,
                 plan.report(),
                 plan.hash(),
-                around.hasher());
+                context.hasher());
     }
 
     @Override
-    public boolean isSound(Block block) {
+    public boolean isWellFormed(Block block) {
         return chain.isNext(block);
     }
 
     @Override
     public Judgement judge(Block block) {
-        long latestMillis = around.nowMillis() + around.clockMillis();
-        // after a block from wrong clocks, the chain's time stands still until the clocks reach it
-        if (block.millis() < around.nowMillis() - around.clockMillis()
+        long latestMillis = context.nowMillis() + context.clockMillis();
+        // after a block from fast clocks, the chain's time stands still until the clocks catch up
+        if (block.millis() < context.nowMillis() - context.clockMillis()
                 || block.millis() > Math.max(latestMillis, chain.millis())) {
             return Judgement.REFUSED;
         }
         if (block.report().proposer() != agreement.proposer(agreement.state().round())) {
             return Judgement.REFUSED;
         }
-        Judgement judgement = around.judge(block);
+        Judgement judgement = context.judge(block);
         for (QuestionResult result : block.results()) {
             Judgement one = judge(result, Math.min(block.millis(), latestMillis));
             judgement = judgement.and(one);
@@ -191,38 +188,38 @@ public final class OpenBlock implements AgreementHost {
         boolean isEarly = result.outcome() == QuestionOutcome.NO_QUORUM && millis < question.endMillis();
         boolean hasQuorumHere = result.outcome() == QuestionOutcome.NO_QUORUM
                 && question.count(chain.voters()).outcome() == QuestionOutcome.DECIDED;
-        // the next proposer must learn that a voter signed two answers, or it counts one of them again
-        question.against(result).forEach(ballot -> around.send(new Content.OfBallot(ballot)));
+        // the next proposer must learn of the equivocation, or it counts that voter's ballot again
+        question.against(result).forEach(ballot -> context.send(new Content.OfBallot(ballot)));
         return isEarly || hasQuorumHere ? Judgement.REFUSED : question.judge(result, chain.voters());
     }
 
     @Override
     public Bytes sign(Signed message) {
-        return around.sign(message.subject(chain.epoch().hash(), around.hasher()));
+        return context.sign(message.subject(chain.epoch().hash(), context.hasher()));
     }
 
     @Override
     public boolean keep(VoterState state) {
-        return around.keep(Collections.singletonMap(STATE, VoterStateCodec.write(state)));
+        return context.keep(Collections.singletonMap(STATE, VoterStateCodec.write(state)));
     }
 
     @Override
     public void send(Signed message) {
-        around.send(new Content.OfAgreement(chain.epoch().number(), message));
+        context.send(new Content.OfAgreement(chain.epoch().number(), message));
     }
 
     @Override
     public void schedule(long delayNanos, Step step, int round) {
-        around.schedule(delayNanos, step, round);
+        context.schedule(delayNanos, step, round);
     }
 
     @Override
     public void scheduleRetry(long delayNanos) {
-        around.scheduleRetry(delayNanos);
+        context.scheduleRetry(delayNanos);
     }
 
     @Override
     public void decided(Decision decision) {
-        // the agent looks for it after each input
+        // the voter polls for the decision after each input
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What an agent has to tell other voters. It waits for the end of the input, and goes in as few datagrams as it fits. */
+/** Buffers messages to other voters until the end of an input, then packs them into as few datagrams as possible. */
 final class Outbox {
     private final AgentContext local;
     private final Map<Integer, List<Message>> messages = new TreeMap<>();
@@ -22,13 +22,12 @@ final class Outbox {
         this.local = local;
     }
 
-    /** Adds a message to a voter. */
     void add(int voter, Content content) {
         messages.computeIfAbsent(voter, _ -> new ArrayList<>())
                 .add(new Message.Extension(DecisionCodec.write(content)));
     }
 
-    /** Sends all messages. What is lost on the way is asked for again, and so is what there is no room for now. */
+    /** Sends all messages. Those that are lost or rate-limited are recovered by retransmission. */
     void flush(VoterDirectory voters) {
         messages.forEach((voter, each) -> {
             Address address = voters.address(voter);

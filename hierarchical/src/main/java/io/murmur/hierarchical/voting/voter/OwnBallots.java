@@ -16,26 +16,26 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The ballots that this agent signed, so that it never signs two for one question, whatever happens to it. */
+/** The durable record of this agent's ballots, which prevents it from signing two choices for one question. */
 public final class OwnBallots {
     private static final String BALLOT = "ballot/";
 
-    /** More than can be open. The rest are about questions whose results this agent missed. */
+    /** More than can be open at once. Any excess is for questions whose results this agent missed. */
     private static final int BALLOTS_MAX = 10_000;
 
     private final DecisionStore store;
     private final Map<Hash, Answer> answers = new HashMap<>();
 
-    /** A ballot without what the epoch says of this agent. */
+    /** A ballot without the voter's index, which follows from the epoch. */
     private record Answer(int epoch, int choice, Bytes signature) {}
 
     public OwnBallots(DecisionStore store) {
         this.store = store;
     }
 
-    /** Takes what was kept before a restart. */
-    public void recall(Map<String, Bytes> kept) {
-        kept.forEach((name, bytes) -> {
+    /** Restores the ballots persisted before a restart. */
+    public void restore(Map<String, Bytes> records) {
+        records.forEach((name, bytes) -> {
             if (name.startsWith(BALLOT)) {
                 Hash question = Hash.parse(name.substring(BALLOT.length()));
                 RecordReader from = new RecordReader(bytes);
@@ -47,7 +47,7 @@ public final class OwnBallots {
     /**
      * Returns the ballot for a question in an epoch, or null.
      *
-     * @param self the agent's number among the voters of the epoch
+     * @param self this agent's index in that epoch
      */
     @Nullable
     Ballot of(Hash question, int epoch, int self) {
@@ -57,13 +57,13 @@ public final class OwnBallots {
                 : null;
     }
 
-    /** Returns what this agent answered to a question, in whatever epoch; 0 for nothing. */
+    /** Returns this agent's choice for a question, from any epoch; 0 for none. */
     int choice(Hash question) {
         Answer answer = answers.get(question);
         return answer == null ? 0 : answer.choice;
     }
 
-    /** Keeps ballots, all or none. Returns whether they are durable; if not, none of them may be sent. */
+    /** Persists ballots atomically. Returns whether they are durable; if not, none may be sent. */
     boolean keep(List<Ballot> ballots) {
         Map<String, Bytes> changes = new TreeMap<>();
         for (Ballot ballot : ballots) {
@@ -82,13 +82,13 @@ public final class OwnBallots {
         return true;
     }
 
-    /** Forgets the ballot for a closed question. Returns the change on disk. */
+    /** Removes the ballot for a closed question. Returns the records to persist. */
     public Map<String, Bytes> forget(Hash question) {
         answers.remove(question);
         return Collections.singletonMap(BALLOT + question.hex(), Bytes.NONE);
     }
 
-    /** Forgets the ballots for questions that are not open, if there are too many. Returns the changes on disk. */
+    /** Removes the ballots for questions that are not open, when over capacity. Returns the records to persist. */
     public Map<String, Bytes> trim(Predicate<Hash> isOpen) {
         Map<String, Bytes> changes = new TreeMap<>();
         if (answers.size() > BALLOTS_MAX) {

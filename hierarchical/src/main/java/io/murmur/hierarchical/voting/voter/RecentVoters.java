@@ -2,33 +2,33 @@ package io.murmur.hierarchical.voting.voter;
 
 import java.util.BitSet;
 
-/** The voters that one of them heard of late. It tells them when it proposes a block. */
+/** Tracks the voters that this one recently heard from, for the report in its proposals. */
 final class RecentVoters {
     private final int self;
 
-    /** Those since the last block was decided. */
+    /** Heard since the last decision. */
     private BitSet since = new BitSet();
 
-    /** Those while the voters agreed on that block. */
+    /** Heard between the last two decisions. */
     private BitSet before = new BitSet();
 
-    /** @param self the number of the voter that listens */
     RecentVoters(int self) {
         this.self = self;
     }
 
-    /** Takes the news that a voter said something. */
     void heard(int voter) {
         since.set(voter);
     }
 
-    /** Takes the news that a block is decided. */
     void decided() {
         before = since;
         since = new BitSet();
     }
 
-    /** Returns them; none if there was no agreement in which this voter could hear the others. */
+    /**
+     * Returns the voters heard since the last decision but one, including this one; empty if it heard none before the
+     * last decision.
+     */
     BitSet all() {
         BitSet all = new BitSet();
         if (!before.isEmpty()) {

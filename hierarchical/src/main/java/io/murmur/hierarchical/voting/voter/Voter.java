@@ -36,15 +36,15 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * What a voter does: it answers questions, counts the ballots of the others, and agrees with them on one block of results after
- * another. While it waits it asks the others for what was lost on the way.
+ * An agent's role as a voter for one epoch. It casts and collects ballots in a {@link BallotBox}, runs an agreement for
+ * each height, and requests lost messages from other voters.
  */
 public final class Voter implements OpenBlock.Surroundings {
-    /** The ballots of an answer: what fits a datagram. */
-    private static final int BALLOTS_OF_ANSWER = 9;
+    /** The maximum number of ballots in a response, chosen to fit a datagram. */
+    private static final int RESPONSE_BALLOTS_MAX = 9;
 
-    /** The open questions for whose ballots a voter asks at a time. */
-    private static final int LOOKS = 4;
+    /** The number of open questions whose missing ballots are requested per tick. */
+    private static final int POLLED_QUESTIONS_MAX = 4;
 
     private final AgentContext local;
     private final DecisionSettings settings;
@@ -56,9 +56,9 @@ public final class Voter implements OpenBlock.Surroundings {
     private final Questions questions;
     private final int self;
     private final boolean hasVote;
-    private final Predicate<Evidence> accusing;
+    private final Predicate<Evidence> onEvidence;
     private final Consumer<Certificate> onDecided;
-    private final Memory memory;
+    private final Memory shared;
     private final Hash identity;
     private final VoterDirectory directory;
     private final Outbox outbox;
@@ -66,18 +66,17 @@ public final class Voter implements OpenBlock.Surroundings {
     private final VoterBlocks blocks;
     private boolean isSilent;
     private boolean isOver;
-    private boolean isStirred = true;
+    private boolean isDirty = true;
     private boolean isTicking;
-    private long lookedNanos;
+    private long polledNanos;
     private long resentNanos;
 
     /**
-     * The part of a voter in an epoch.
+     * Creates the voter for the chain's current epoch.
      *
-     * @param self its number among the voters
-     * @param memory what it takes from one epoch to the next
-     * @param accusing takes evidence, and returns whether it says something new
-     * @param onDecided takes each certificate that it makes with the others, and closes its questions
+     * @param self its index in the voter set
+     * @param onEvidence receives evidence, and returns whether it is new
+     * @param onDecided commits each block that this voter decides
      */
     public Voter(
             AgentContext local,
@@ -88,8 +87,8 @@ public final class Voter implements OpenBlock.Surroundings {
             Chain chain,
             Questions questions,
             int self,
-            Memory memory,
-            Predicate<Evidence> accusing,
+            Memory shared,
+            Predicate<Evidence> onEvidence,
             Consumer<Certificate> onDecided) {
         this.local = local;
         this.settings = settings;
@@ -102,7 +101,7 @@ public final class Voter implements OpenBlock.Surroundings {
                 chain.epoch(),
                 questions,
                 self,
-                memory.answers(),
+                shared.answers(),
                 ballot -> send(new Content.OfBallot(ballot)),
                 this::accuse);
         this.store = store;
@@ -110,9 +109,9 @@ public final class Voter implements OpenBlock.Surroundings {
         this.questions = questions;
         this.self = self;
         this.hasVote = chain.voters().weight(self) > 0;
-        this.accusing = accusing;
+        this.onEvidence = onEvidence;
         this.onDecided = onDecided;
-        this.memory = memory;
+        this.shared = shared;
         this.identity = VoterDirectory.identity(own.publicKey(), hasher());
         this.directory = new VoterDirectory(local, chain.epoch());
         this.outbox = new Outbox(local);
@@ -120,12 +119,12 @@ public final class Voter implements OpenBlock.Surroundings {
         this.blocks = new VoterBlocks(local, state -> new OpenBlock(chain, questions, self, state, settings, this));
     }
 
-    /** What a voter takes from one epoch to the next. */
-    public record Memory(OwnBallots answers, ChainPublisher notices, NextEpoch successors) {}
+    /** The collaborators that outlive an epoch. */
+    public record Memory(OwnBallots answers, ChainPublisher publisher, NextEpoch nextEpoch) {}
 
-    /** Goes on with what was kept before a restart. If it cannot be read, the voter may have signed anything, and is silent. */
-    public void recall(Map<String, Bytes> kept) {
-        Bytes bytes = kept.get(OpenBlock.STATE);
+    /** Resumes the persisted agreement. A voter with unreadable state may have signed anything, so it stays silent. */
+    public void restore(Map<String, Bytes> records) {
+        Bytes bytes = records.get(OpenBlock.STATE);
         VoterState state = bytes == null ? null : VoterStateCodec.read(bytes, hasher());
         isSilent = bytes != null && state == null;
         if (state != null && state.height() == chain.height()) {
@@ -137,46 +136,46 @@ public final class Voter implements OpenBlock.Surroundings {
         return self;
     }
 
-    /** Returns whether this voter's vote counts. */
+    /** Returns whether this voter has a weight. */
     public boolean hasVote() {
         return hasVote;
     }
 
-    /** Begins in a new epoch, in which ballots of the one before do not count. This agent answers as it did. */
-    public void answerAgain() {
-        box.answerAgain();
+    /** Casts this agent's earlier choices again, since ballots of the previous epoch no longer count. */
+    public void recastBallots() {
+        box.recastBallots();
     }
 
-    /** Ends this part, since another epoch has begun. */
+    /** Stops this voter at the end of its epoch. */
     public void end() {
         isOver = true;
         blocks.end();
     }
 
-    /** Returns how many ballots came so far. */
+    /** Returns the number of ballots accepted from other agents. */
     public long ballots() {
         return box.taken();
     }
 
     // --- questions and ballots -------------------------------------------------------------------------------------
 
-    /** Takes a new question. This voter may have answered it before a restart. */
+    /** Handles a new question, which this voter may have answered before a restart. */
     public void asked(OpenQuestion question) {
         box.asked(question);
     }
 
-    /** Takes the news that questions have changed. */
-    public void reconsider() {
-        isStirred = true;
+    /** Evaluates pending proposals again after questions or ballots have changed. */
+    public void reevaluate() {
+        isDirty = true;
         OpenBlock open = blocks.open();
         if (open != null) {
-            open.agreement().reconsider();
+            open.agreement().reevaluate();
         }
     }
 
     public VoteOutcome vote(Hash question, int choice) {
         VoteOutcome outcome = isSilent ? VoteOutcome.NOT_A_VOTER : box.vote(question, choice);
-        reconsider();
+        reevaluate();
         return outcome;
     }
 
@@ -193,7 +192,7 @@ public final class Voter implements OpenBlock.Surroundings {
         switch (content) {
             case Content.OfBallot(var ballot) -> {
                 if (box.take(ballot, sender)) {
-                    reconsider();
+                    reevaluate();
                 }
             }
             case Content.OfAgreement(var _, var signed) -> take(signed, sender);
@@ -207,7 +206,7 @@ public final class Voter implements OpenBlock.Surroundings {
                 OpenQuestion question = questions.get(missing.question());
                 if (question != null) {
                     question.missing(missing.voters()).stream()
-                            .limit(BALLOTS_OF_ANSWER)
+                            .limit(RESPONSE_BALLOTS_MAX)
                             .forEach(ballot -> say(reply, new Content.OfBallot(ballot)));
                 }
             }
@@ -224,7 +223,7 @@ public final class Voter implements OpenBlock.Surroundings {
 
     private void take(Signed signed, long sender) {
         if (isSilent || isOver || signed.height() != chain.height()) {
-            return; // who is behind learns the certificate as an entry
+            return; // a voter that is behind receives the certificate as an entry
         }
         if (blocks.isOver(signed.round())) {
             return;
@@ -240,35 +239,33 @@ public final class Voter implements OpenBlock.Surroundings {
                 accuse(agreed(other), agreed(signed));
             }
             block.agreement().receive(signed);
-            isStirred = true;
+            isDirty = true;
         }
     }
 
-    /** Takes two messages of one voter that contradict each other, and tells the swarm. */
+    /** Publishes evidence from two conflicting messages of one voter. */
     private void accuse(Content one, Content other) {
         Evidence evidence = Evidence.of(one, other);
-        if (evidence != null && accusing.test(evidence)) {
+        if (evidence != null && onEvidence.test(evidence)) {
             int voters = chain.voters().size();
-            memory.notices().evidence(evidence, (self - evidence.voter() - 1 + voters) % voters);
+            shared.publisher().evidence(evidence, (self - evidence.voter() - 1 + voters) % voters);
         }
     }
 
     // --- blocks ----------------------------------------------------------------------------------------------------
 
-    /**
-     * Does what an input left to do: it goes on to the next block as long as there are results, and sends what is to be told.
-     */
+    /** Runs the work that the last input deferred: starts agreements while questions are ripe, and sends the outbox. */
     public void settle() {
         directory.announce(identity);
-        if (!isStirred) {
+        if (!isDirty) {
             return;
         }
-        isStirred = false;
+        isDirty = false;
         if (hasVote && !isSilent) {
             box.repeat();
         }
         while (isDecided()) {
-            // a single voter decides at once
+            // a sole voter decides immediately
         }
         OpenBlock open = blocks.open();
         if (open != null && open.agreement().isQuiet() && !hasResults()) {
@@ -288,7 +285,7 @@ public final class Voter implements OpenBlock.Surroundings {
         }
         if (blocks.open() == null && !isSilent && hasResults()) {
             OpenBlock _ = blocks.begin(chain.height());
-            isStirred = true;
+            isDirty = true;
         }
         OpenBlock block = blocks.open();
         Decision decision = block == null ? null : block.agreement().decision();
@@ -300,7 +297,7 @@ public final class Voter implements OpenBlock.Surroundings {
         int voters = chain.voters().size();
         int proposer = block.agreement().proposer(certificate.round());
         onDecided.accept(certificate);
-        memory.notices().certificate(certificate, (self - proposer + voters) % voters);
+        shared.publisher().certificate(certificate, (self - proposer + voters) % voters);
         return true;
     }
 
@@ -311,11 +308,11 @@ public final class Voter implements OpenBlock.Surroundings {
                         .isPresent();
     }
 
-    /** Takes the news that a block is decided. The voters go on with the next one. */
+    /** Handles a committed block by moving to the next height. */
     public void closed() {
         recent.decided();
         blocks.decided(chain.height());
-        isStirred = true;
+        isDirty = true;
     }
 
     /** Abandons the agreement in progress, since the blocks before it were rolled back. */
@@ -323,19 +320,19 @@ public final class Voter implements OpenBlock.Surroundings {
         blocks.decided(Long.MAX_VALUE);
     }
 
-    /** Takes the address that an agent tells, which may be no voter. */
+    /** Handles an address entry, whose writer may not be a voter. */
     public void isAt(long agent, Bytes address) {
         directory.told(agent, address);
     }
 
     // --- time ------------------------------------------------------------------------------------------------------
 
-    /** Returns whether there is anything to do. If not, the voter sets no timer. */
+    /** Returns whether an agreement or a question is open. If not, the voter sets no timer. */
     public boolean isBusy() {
         return !isOver && (blocks.open() != null || !questions.all().isEmpty());
     }
 
-    /** Returns the time until a question ends, or until it is time to look for lost ballots. */
+    /** Returns the nanoseconds until the next deadline of a question, or the next poll for missing ballots. */
     private long untilNextEnd() {
         long nowMillis = nowMillis();
         long endMillis = questions.all().stream()
@@ -352,14 +349,14 @@ public final class Voter implements OpenBlock.Surroundings {
 
     public void fire(long token) {
         if (Timer.kind(token) == TimerKinds.DECISIONS) {
-            if (token == timer()) { // else it is that of an epoch before
-                isStirred = true;
+            if (token == timer()) { // otherwise it belongs to an earlier epoch
+                isDirty = true;
                 isTicking = false;
                 tick();
             }
             return;
         }
-        isStirred = true;
+        isDirty = true;
         AgreementTimer timer = AgreementTimer.of(token);
         Step step = timer.step();
         OpenBlock open = blocks.open();
@@ -390,20 +387,20 @@ public final class Voter implements OpenBlock.Surroundings {
             ask(new Content.OfMissing(chain.epoch().number(), open.ask()));
         }
         if (open != null && local.nowNanos() - resentNanos >= settings.lookNanos() && !hasResults()) {
-            // voters that missed these votes have no reason to take part, and without them the round never ends
+            // voters that missed these votes have no reason to join, and without them the round never ends
             resentNanos = local.nowNanos();
             open.agreement().resend();
         }
-        if (open != null || local.nowNanos() - lookedNanos >= settings.lookNanos()) {
-            lookedNanos = local.nowNanos();
-            for (OpenQuestion question : questions.next(LOOKS)) {
+        if (open != null || local.nowNanos() - polledNanos >= settings.lookNanos()) {
+            polledNanos = local.nowNanos();
+            for (OpenQuestion question : questions.next(POLLED_QUESTIONS_MAX)) {
                 ask(new Content.OfMissingBallots(
                         new MissingBallots(chain.epoch().number(), question.id(), question.voters())));
             }
         }
     }
 
-    // --- what an agreement needs -----------------------------------------------------------------------------------
+    // --- services for the agreement --------------------------------------------------------------------------------
 
     @Override
     public long nowMillis() {
@@ -417,17 +414,17 @@ public final class Voter implements OpenBlock.Surroundings {
 
     @Override
     public boolean isUrgent(long millis) {
-        return memory.successors().isUrgent(millis);
+        return shared.nextEpoch().isUrgent(millis);
     }
 
     @Override
     public NextEpoch.Plan plan(long millis) {
-        return memory.successors().plan(self, recent.all(), millis);
+        return shared.nextEpoch().plan(self, recent.all(), millis);
     }
 
     @Override
     public Judgement judge(Block block) {
-        return memory.successors().judge(block);
+        return shared.nextEpoch().judge(block);
     }
 
     @Override
@@ -459,7 +456,7 @@ public final class Voter implements OpenBlock.Surroundings {
         }
     }
 
-    /** Sends a question to one of the other voters. */
+    /** Sends a request to a random other voter. */
     private void ask(Content content) {
         int others = directory.size() - 1;
         if (others > 0) {

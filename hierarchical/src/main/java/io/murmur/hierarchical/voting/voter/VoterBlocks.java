@@ -6,32 +6,31 @@ import io.murmur.protocol.host.AgentContext;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The blocks that a voter works on: the open one, one that rests, and the last one that was decided. */
+/** A voter's agreements: the open one, a suspended one, and the last decided one. */
 final class VoterBlocks {
     private final AgentContext local;
-    private final Function<VoterState, OpenBlock> making;
+    private final Function<VoterState, OpenBlock> factory;
 
-    /** The block that the voters agree on now; null while there is nothing to decide. */
+    /** The agreement in progress; null while there is nothing to decide. */
     private @Nullable OpenBlock open;
 
     private long openedNanos;
 
-    /** The round in which this voter is. */
+    /** The open agreement's current round. */
     private int reachedRound;
 
     /**
-     * The block that was open until its reason was gone, such as a vote for nothing, or a revoked passport that was renewed. It takes
-     * no time, but still answers voters that are behind.
+     * An agreement with nothing left to decide, for example after a stray nil vote or the renewal of a revoked
+     * passport. Its timeouts are ignored, but it still responds to voters that are behind.
      */
-    private @Nullable OpenBlock resting;
+    private @Nullable OpenBlock suspended;
 
-    /** The block before, for voters that have not heard of its decision. */
+    /** The previous height, retained for voters that missed its decision. */
     private @Nullable OpenBlock last;
 
-    /** @param making makes the block in which a voter is in a state */
-    VoterBlocks(AgentContext local, Function<VoterState, OpenBlock> making) {
+    VoterBlocks(AgentContext local, Function<VoterState, OpenBlock> factory) {
         this.local = local;
-        this.making = making;
+        this.factory = factory;
     }
 
     @Nullable
@@ -39,26 +38,26 @@ final class VoterBlocks {
         return open;
     }
 
-    /** Returns the block of this height if this voter still knows what was said of it. */
+    /** Returns the agreement for a height, or null if it is not retained. */
     @Nullable
     OpenBlock at(long height) {
         if (open != null && open.height() == height) {
             return open;
         }
-        if (resting != null && resting.height() == height) {
-            return resting;
+        if (suspended != null && suspended.height() == height) {
+            return suspended;
         }
         return last != null && last.height() == height ? last : null;
     }
 
-    /** Returns whether a round of the resting block is over here. What it decided elsewhere comes as a certificate. */
+    /** Returns whether the suspended agreement has left a round. A decision in that round arrives as a certificate. */
     boolean isOver(int round) {
-        return resting != null && round < resting.agreement().state().round();
+        return suspended != null && round < suspended.agreement().state().round();
     }
 
-    /** Begins to agree on the block of this height, or goes on with it. */
+    /** Starts the agreement for a height, or resumes the suspended one. */
     OpenBlock begin(long height) {
-        OpenBlock block = resting;
+        OpenBlock block = suspended;
         if (block == null) {
             return begin(VoterState.at(height));
         }
@@ -67,9 +66,9 @@ final class VoterBlocks {
         return block;
     }
 
-    /** Goes on as a voter that is in this state. */
+    /** Starts an agreement from the given state. */
     OpenBlock begin(VoterState state) {
-        OpenBlock block = making.apply(state);
+        OpenBlock block = factory.apply(state);
         enter(block);
         block.agreement().start();
         return block;
@@ -77,17 +76,16 @@ final class VoterBlocks {
 
     private void enter(OpenBlock block) {
         open = block;
-        resting = null;
+        suspended = null;
         openedNanos = local.nowNanos();
         reachedRound = block.agreement().state().round();
     }
 
-    /** Returns how long the open block has been open, in nanoseconds. */
     long openForNanos() {
         return local.nowNanos() - openedNanos;
     }
 
-    /** Takes the news that the open block has reached a round, which may be the one that it was in. */
+    /** Records the open agreement's round, and reports the previous round as failed if it advanced. */
     void reached(int round, long height) {
         if (round > reachedRound) {
             local.observe(new DecisionEvent.RoundFailed(height, reachedRound));
@@ -95,22 +93,21 @@ final class VoterBlocks {
         }
     }
 
-    /** Lets the open block rest, since there is no reason for it any more. */
+    /** Suspends the open agreement. */
     void rest() {
-        resting = open;
+        suspended = open;
         open = null;
     }
 
-    /** Takes the news that all blocks below this height are decided. */
+    /** Retires the agreements below a height, which are decided. */
     void decided(long height) {
         if (open != null && open.height() < height) {
             last = open;
             open = null;
         }
-        resting = null;
+        suspended = null;
     }
 
-    /** Ends the open block. */
     void end() {
         open = null;
     }

@@ -9,7 +9,7 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
 
-/** Checks that what others pass on was signed by the voter that it names. */
+/** Verifies that a message, possibly relayed, was signed by the voter that it names. */
 final class VoterSignatures {
     private final AgentContext local;
     private final SignatureCheck check;
@@ -22,17 +22,17 @@ final class VoterSignatures {
     }
 
     /**
-     * Returns whether a voter signed this. If not, the host observes it.
+     * Returns whether the signature is valid. Reports a rejection to the host if not.
      *
-     * @param sender the agent that brought it
+     * @param sender the agent that delivered the message
      */
     boolean isBy(int voter, Hash subject, Bytes signature, long sender) {
-        DecisionEvent.Reason flaw = voter >= voters.size()
+        DecisionEvent.Reason reason = voter >= voters.size()
                 ? DecisionEvent.Reason.STRANGER
                 : check.isBy(voters.get(voter).key(), subject, signature) ? null : DecisionEvent.Reason.FORGED;
-        if (flaw != null) {
-            local.observe(new DecisionEvent.Refused(sender, flaw));
+        if (reason != null) {
+            local.observe(new DecisionEvent.Refused(sender, reason));
         }
-        return flaw == null;
+        return reason == null;
     }
 }

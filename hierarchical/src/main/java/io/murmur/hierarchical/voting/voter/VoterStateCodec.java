@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads what a voter keeps on disk of the agreement that it takes part in. Messages are kept as they were sent. */
+/** Encodes and decodes a voter's persistent consensus state. Messages are stored in their wire format. */
 public final class VoterStateCodec {
     private static final int FORMAT = 1;
     private static final int MESSAGE_BYTES_MAX = 2_048;
@@ -45,7 +45,7 @@ public final class VoterStateCodec {
         to.sized(message == null ? Bytes.NONE : DecisionCodec.write(new Content.OfAgreement(0, message)));
     }
 
-    /** Reads a state; null if the bytes are none. */
+    /** Decodes a state; null if the bytes are malformed. */
     public static @Nullable VoterState read(Bytes bytes, Hasher hasher) {
         RecordReader from = new RecordReader(bytes);
         from.check(from.u8() == FORMAT);

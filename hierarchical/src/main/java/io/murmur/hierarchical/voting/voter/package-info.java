@@ -1,4 +1,9 @@
-/** What an agent does while it is in the voter set. */
+/**
+ * An agent's work while it is in the voter set.
+ *
+ * <p>Start with {@link io.murmur.hierarchical.voting.voter.Voter}. Its {@code BallotBox} handles ballots, and an
+ * {@code OpenBlock} hosts the agreement for each height.
+ */
 @NullMarked
 package io.murmur.hierarchical.voting.voter;
 

@@ -37,7 +37,7 @@ class DecisionFormatTest {
         return Bytes.of(HexFormat.of().parseHex(hex.replace(" ", "")));
     }
 
-    /** Returns the map {@code decisions} of a store that release a3b3cb8 wrote. */
+    /** Returns the map {@code decisions} of a store that release 0.2 wrote. */
     private static Map<String, Bytes> released() throws IOException {
         try (InputStream in = DecisionFormatTest.class.getResourceAsStream("records-a3b3cb8.txt")) {
             assertNotNull(in);
@@ -51,19 +51,19 @@ class DecisionFormatTest {
         }
     }
 
-    private Chain open(Map<String, Bytes> kept) {
-        Epoch first = Objects.requireNonNull(Epochs.first(kept, hasher)).epoch();
+    private Chain open(Map<String, Bytes> records) {
+        Epoch first = Objects.requireNonNull(Epochs.first(records, hasher)).epoch();
         Chain chain = new Chain(first, DecisionSettings.LOCAL, hasher);
-        kept.putAll(chain.recall(kept));
-        kept.values().removeIf(value -> value.length() == 0);
+        records.putAll(chain.restore(records));
+        records.values().removeIf(value -> value.length() == 0);
         return chain;
     }
 
     @Test
-    void theRecordsOfAnEarlierReleaseOpenWholeAndGetTheirHeights() throws IOException {
-        Map<String, Bytes> kept = released();
+    void theRecordsOfAnEarlierReleaseOpenIntactAndGetTheirHeights() throws IOException {
+        Map<String, Bytes> records = released();
 
-        for (Chain chain : List.of(open(kept), open(kept))) {
+        for (Chain chain : List.of(open(records), open(records))) {
             assertEquals(2, chain.height());
             assertEquals(ChainPosition.START, chain.complete());
             assertEquals(Set.of(DECIDED, CANCELLED), chain.questions().keySet());
@@ -74,22 +74,22 @@ class DecisionFormatTest {
 
     @Test
     void aGapOfAnEarlierReleaseBecomesTheHorizon() throws IOException {
-        Map<String, Bytes> kept = released();
-        kept.remove("certificate/0");
-        kept.put("gap", bytes("0000000000000100"));
+        Map<String, Bytes> records = released();
+        records.remove("certificate/0");
+        records.put("gap", bytes("0000000000000100"));
 
-        assertEquals(new ChainPosition(1, 256), open(kept).horizon());
-        assertEquals(bytes("0000000000000001 0000000000000100"), kept.get("horizon"));
-        assertEquals(new ChainPosition(1, 256), open(kept).horizon());
+        assertEquals(new ChainPosition(1, 256), open(records).horizon());
+        assertEquals(bytes("0000000000000001 0000000000000100"), records.get("horizon"));
+        assertEquals(new ChainPosition(1, 256), open(records).horizon());
     }
 
     @Test
     void aClosedQuestionKeepsTheAnchorOfABlockThatIsGone() throws IOException {
-        Map<String, Bytes> kept = released();
-        kept.remove("certificate/0");
-        kept.put("closed/" + DECIDED.hex(), bytes("0000000000000000 0000000000000100 f0000000000000ab"));
+        Map<String, Bytes> records = released();
+        records.remove("certificate/0");
+        records.put("closed/" + DECIDED.hex(), bytes("0000000000000000 0000000000000100 f0000000000000ab"));
 
-        Chain chain = open(kept);
+        Chain chain = open(records);
 
         assertTrue(chain.isAfter(new QuestionOrigin(0, 1, 0xF000_0000_0000_00ABL), ChainPosition.START));
         assertFalse(chain.isAfter(new QuestionOrigin(0, 1, 0xAB), ChainPosition.START));

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,7 +36,7 @@ class PassportsProperties {
         return new Passports(AUTHORITY.publicKey(), TestKey::isBy, hasher);
     }
 
-    /** A passport that holds for ten days. */
+    /** Returns a passport that is valid for ten days. */
     private Passport passport(Bytes key, int fromDay, int weight, TestKey by) {
         Passport unsigned =
                 new Passport(key, fromDay, "agent", "team", weight, fromDay * DAY, (fromDay + 10) * DAY, Bytes.NONE);
@@ -57,11 +56,11 @@ class PassportsProperties {
         return Entry.put(new Origin(1, 1, Scope.SWARM), key, value.toArray(), hasher);
     }
 
-    private Entry told(Passport passport) {
+    private Entry published(Passport passport) {
         return entry(Passports.key(passport.key(), hasher), passport.encode());
     }
 
-    private Entry told(Revocation revocation) {
+    private Entry published(Revocation revocation) {
         return entry(Passports.key(BEN.publicKey(), revocation, hasher), revocation.encode());
     }
 
@@ -70,18 +69,18 @@ class PassportsProperties {
     }
 
     @Example
-    void aRevokedAgentIsOneAgainWithALaterPassport() {
+    void aLaterPassportOverridesARevocation() {
         Passports passports = passports();
         Bytes ada = ADA.publicKey();
         assertNull(passports.passport(ada));
 
-        assertTrue(learn(passports, told(passport(ADA, 1))));
+        assertTrue(learn(passports, published(passport(ADA, 1))));
 
-        assertTrue(learn(passports, told(revocation(passport(ADA, 3), AUTHORITY))));
+        assertTrue(learn(passports, published(revocation(passport(ADA, 3), AUTHORITY))));
         assertTrue(passports.isRevoked(ada), "an earlier passport is revoked, too");
         assertFalse(passports.isRevoked(BEN.publicKey()));
 
-        assertTrue(learn(passports, told(passport(ADA, 4))));
+        assertTrue(learn(passports, published(passport(ADA, 4))));
         assertFalse(passports.isRevoked(ada));
     }
 
@@ -91,7 +90,7 @@ class PassportsProperties {
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
             Passport passport = passport(random.nextBoolean() ? ADA : BEN, random.nextInt(20));
-            entries.add(random.nextInt(3) == 0 ? told(revocation(passport, AUTHORITY)) : told(passport));
+            entries.add(random.nextInt(3) == 0 ? published(revocation(passport, AUTHORITY)) : published(passport));
         }
         Passports one = passports();
         entries.forEach(entry -> learn(one, entry));
@@ -107,19 +106,19 @@ class PassportsProperties {
     }
 
     @Example
-    void onlyTheAuthorityAndTheAgentItselfAreHeard() {
+    void acceptsOnlyTheAuthoritysSignatureAndTheOwnersEntry() {
         Passports passports = passports();
         Passport good = passport(ADA, 1);
-        assertFalse(learn(passports, told(passport(ADA.publicKey(), 1, 1, BEN))), "ben is no authority");
-        assertFalse(learn(passports, entry(Passports.key(BEN.publicKey(), hasher), good.encode())), "ben told it");
-        assertFalse(learn(passports, told(revocation(good, ADA))));
+        assertFalse(learn(passports, published(passport(ADA.publicKey(), 1, 1, BEN))), "ben is no authority");
+        assertFalse(learn(passports, entry(Passports.key(BEN.publicKey(), hasher), good.encode())), "ben published it");
+        assertFalse(learn(passports, published(revocation(good, ADA))));
         assertNull(passports.passport(ADA.publicKey()));
         assertFalse(passports.isRevoked(ADA.publicKey()));
     }
 
-    /** Signatures are not what counts here, and a thousand of them take long. */
+    /** Skips signatures: they are irrelevant here, and a thousand of them are slow. */
     @Example
-    void votersHaveRoomHoweverManyAgentsThereAre() {
+    void aVotersPassportEvictsANonVotersAtCapacity() {
         Passports passports = new Passports(AUTHORITY.publicKey(), (_, _, _) -> true, hasher);
         Random random = new Random(1);
         List<Bytes> others = new ArrayList<>();
@@ -127,10 +126,10 @@ class PassportsProperties {
             byte[] key = new byte[EpochVoter.KEY_BYTES];
             random.nextBytes(key);
             others.add(Bytes.of(key));
-            learn(passports, told(new Passport(Bytes.of(key), i, "", "", 0, 1, 2, Bytes.of(new byte[64]))));
+            learn(passports, published(new Passport(Bytes.of(key), i, "", "", 0, 1, 2, Bytes.of(new byte[64]))));
         }
         Passport voter = passport(ADA, 1);
-        assertTrue(learn(passports, told(voter)));
+        assertTrue(learn(passports, published(voter)));
         assertEquals(voter, passports.passport(ADA.publicKey()));
         assertEquals(
                 Passports.PASSPORTS_MAX - 1,
@@ -138,12 +137,12 @@ class PassportsProperties {
     }
 
     @Example
-    void aRevocationIsTheSameAfterItWasWrittenAndRead() {
+    void aRevocationRoundTrips() {
         Revocation revocation = revocation(passport(ADA, 1), AUTHORITY);
         assertEquals(revocation, Revocation.read(revocation.encode()));
-        assertEquals(revocation, Passports.revocation(told(revocation)));
-        assertNull(Passports.revocation(told(passport(ADA, 1))));
-        assertNotNull(revocation.signature());
+        assertEquals(revocation, Passports.revocation(published(revocation)));
+        assertNull(Passports.revocation(published(passport(ADA, 1))));
+        assertTrue(revocation.isBy(AUTHORITY.publicKey(), TestKey::isBy, hasher));
     }
 
     @Property(tries = 200)
@@ -158,7 +157,7 @@ class PassportsProperties {
     }
 
     @Property(tries = 200)
-    void anyBytesAreReadWithoutHarm(@ForAll byte[] any) {
+    void decodingArbitraryBytesNeverThrows(@ForAll byte[] any) {
         assertDoesNotThrow(() -> Revocation.read(Bytes.of(any)));
     }
 }

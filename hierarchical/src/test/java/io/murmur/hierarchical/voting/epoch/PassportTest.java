@@ -23,37 +23,37 @@ class PassportTest {
         return unsigned.signed(by.sign(unsigned.subject(hasher)));
     }
 
-    private @Nullable Flaw flaw(Passport of, long millis) {
+    private @Nullable Flaw validate(Passport of, long millis) {
         return of.flaw(AUTHORITY.publicKey(), millis, TestKey::isBy, hasher);
     }
 
     @Test
-    void holdsForItsTime() {
-        assertEquals(Flaw.EARLY, flaw(passport, 999));
-        assertNull(flaw(passport, 1_000));
-        assertNull(flaw(passport, 1_999));
-        assertEquals(Flaw.EXPIRED, flaw(passport, 2_000));
+    void isValidOnlyWithinItsPeriod() {
+        assertEquals(Flaw.EARLY, validate(passport, 999));
+        assertNull(validate(passport, 1_000));
+        assertNull(validate(passport, 1_999));
+        assertEquals(Flaw.EXPIRED, validate(passport, 2_000));
     }
 
     @Test
-    void doesNotHoldWhenAnotherAuthoritySignedIt() {
-        assertEquals(Flaw.FOREIGN, flaw(signed(new TestKey(101)), 1_500));
+    void isInvalidIfAnotherAuthoritySignedIt() {
+        assertEquals(Flaw.FOREIGN, validate(signed(new TestKey(101)), 1_500));
     }
 
     @Test
-    void isTheSameAfterItWasWrittenAndRead() {
+    void roundTrips() {
         assertEquals(passport, Passport.read(passport.encode()));
     }
 
     @Test
-    void doesNotHoldWithAnyBitChanged() {
+    void isInvalidWithAnyBitFlipped() {
         byte[] good = passport.encode().toArray();
         for (int bit = 0; bit < 8 * good.length; bit++) {
             byte[] bad = good.clone();
             bad[bit / 8] ^= (byte) (1 << (bit % 8));
             Passport read = Passport.read(Bytes.of(bad));
             assertNotEquals(passport, read);
-            assertEquals(Flaw.FOREIGN, read == null ? Flaw.FOREIGN : flaw(read, 1_500), "bit " + bit);
+            assertEquals(Flaw.FOREIGN, read == null ? Flaw.FOREIGN : validate(read, 1_500), "bit " + bit);
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What voters do changes their weights, and there is a way back. */
+/** Weights follow the voters' conduct, and a barred voter can recover. */
 class ReweightingTest {
     private static final long DAY = Reweighting.DAY_MILLIS;
     private static final int TEN = 10;
@@ -43,9 +43,9 @@ class ReweightingTest {
     }
 
     private @Nullable Epoch next(Epoch now, VoterReport report, long millis, List<Block> blocks) {
-        Reweighting succession = new Reweighting(now, blocks, hasher);
-        Epoch next = succession.next(report, millis);
-        return next != null && succession.isDue(report, next) ? next : null;
+        Reweighting reweighting = new Reweighting(now, blocks, hasher);
+        Epoch next = reweighting.next(report, millis);
+        return next != null && reweighting.isDue(report, next) ? next : null;
     }
 
     private Epoch next(Epoch now, VoterReport report, long millis) {
@@ -56,12 +56,12 @@ class ReweightingTest {
     }
 
     @Test
-    void aLiarLosesItsVoteForAWeekAndHalfOfItsStake() {
+    void anEquivocatorIsBarredForAWeekAndLosesHalfItsStake() {
         Epoch after = next(named(TEN), accusing(3), 1_000);
-        EpochVoter liar = after.voters().get(3);
-        assertEquals(0, liar.weight());
-        assertEquals(1_000, liar.standing().stake());
-        assertEquals(1_000 + 7 * DAY, liar.standing().backMillis());
+        EpochVoter barred = after.voters().get(3);
+        assertEquals(0, barred.weight());
+        assertEquals(1_000, barred.standing().stake());
+        assertEquals(1_000 + 7 * DAY, barred.standing().backMillis());
         Epoch calm = next(after, accusing(), 3 * DAY);
         assertEquals(QuorumLevel.TWO_THIRDS, calm.level());
         assertNull(next(calm, accusing(), 6 * DAY, List.of()), "nothing has changed");
@@ -80,21 +80,21 @@ class ReweightingTest {
     void aRevokedVoterDoesNotComeBack() {
         Epoch after = next(named(TEN), new VoterReport(0, set(), set(), set(2)), 1_000);
         assertEquals(0, after.voters().get(2).weight());
-        assertEquals(2_000, after.voters().get(2).standing().stake(), "its key was lost, and it did not lie");
+        assertEquals(2_000, after.voters().get(2).standing().stake(), "its key was lost, and it did not equivocate");
         assertNull(next(after, accusing(), 400 * DAY, List.of()));
     }
 
     @Test
-    void nobodyIsBarredIfNoVoteWouldBeLeft() {
+    void noVoterIsBarredIfNoWeightWouldRemain() {
         assertNull(next(named(3), accusing(0, 1, 2), 1_000, List.of()));
     }
 
     @Test
-    void theQuorumRisesWithEvidenceAndSinksDayByDay() {
+    void theQuorumRisesWithEvidenceAndFallsOneLevelADay() {
         Epoch one = next(named(TEN), accusing(0), 1_000);
-        assertEquals(QuorumLevel.THREE_QUARTERS, one.level(), "10 % lied");
+        assertEquals(QuorumLevel.THREE_QUARTERS, one.level(), "10 % equivocated");
         Epoch three = next(named(30), accusing(0, 1, 2, 3, 4), 1_000);
-        assertEquals(QuorumLevel.MOST, three.level(), "17 % lied");
+        assertEquals(QuorumLevel.MOST, three.level(), "17 % equivocated");
         assertEquals(21, three.voterSet().quorum(), "of the 25 that are left");
         Epoch lower = next(three, accusing(), 1_000 + DAY);
         assertEquals(QuorumLevel.THREE_QUARTERS, lower.level());
@@ -109,14 +109,14 @@ class ReweightingTest {
         assertEquals(1, after.failuresBorne());
     }
 
-    /** Each proposer says whom it heard; a third of them lie. */
-    private List<Block> reports(int voters, BitSet absent, BitSet liars) {
+    /** Returns one report per proposer. Byzantine proposers invert theirs. */
+    private List<Block> reports(int voters, BitSet absent, BitSet byzantine) {
         List<Block> blocks = new ArrayList<>();
         for (int proposer = 0; proposer < voters; proposer++) {
             BitSet heard = new BitSet();
             heard.set(0, voters);
             heard.andNot(absent);
-            if (liars.get(proposer)) {
+            if (byzantine.get(proposer)) {
                 heard.flip(0, voters);
             }
             VoterReport report = new VoterReport(proposer, heard, set(), set());
@@ -126,7 +126,7 @@ class ReweightingTest {
     }
 
     @Test
-    void anAbsentVoterCountsLessWhateverAThirdOfTheProposersSay() {
+    void anAbsentVoterLosesWeightDespiteFalseReports() {
         Epoch now = named(TEN);
         Epoch after = next(now, accusing(), DAY, reports(TEN, set(9), set(1, 2, 3)));
         assertNotNull(after);
@@ -134,6 +134,6 @@ class ReweightingTest {
         assertTrue(after.voters().get(9).weight() < after.voters().get(0).weight());
         assertEquals(Standing.WHOLE, after.voters().get(0).standing().presence());
         assertNull(next(now, accusing(), DAY - 1, reports(TEN, set(9), set())), "not before a day is over");
-        assertNull(next(now, accusing(), DAY, reports(TEN, set(9), set()).subList(0, 6)), "too few proposers say so");
+        assertNull(next(now, accusing(), DAY, reports(TEN, set(9), set()).subList(0, 6)), "the reporting proposers are not a quorum");
     }
 }

@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** However stakes and principals are spread, no principal gets much of the weight. */
+/** No principal exceeds its cap, however stakes and principals are distributed. */
 class WeightRuleProperties {
     private static Standing standing(int principal, int stake, int honesty, int presence, long backMillis) {
         return new Standing(principal, stake, honesty, presence, -1, backMillis);
@@ -55,9 +55,9 @@ class WeightRuleProperties {
                 assertTrue(sum <= cap * total * 1.001, principal + " has " + sum + " of " + total + " beside " + sums));
     }
 
-    /** Anybody can write such an epoch, and agents read it. */
+    /** Any member can write such an epoch, and agents decode it. */
     @Test
-    void aVoterWithNothingAtAllIsNoTrouble() {
+    void aZeroShareYieldsZeroWeightsInsteadOfAnException() {
         Standing heavy = standing(0, 1_000_000, 1_000, 1_000, 0);
         List<Standing> voters = List.of(
                 heavy,
@@ -81,7 +81,7 @@ class WeightRuleProperties {
     }
 
     @Test
-    void honestyAndPresenceCountBesideTheStake() {
+    void balancedWeightsCombineStakeHonestyAndPresence() {
         List<Standing> three = List.of(
                 standing(0, 2_000, 500, 1_000, 0), standing(1, 1_000, 1_000, 0, 0), standing(2, 1_000, 500, 1_000, 0));
         int[] weights = WeightRule.BALANCED.weights(three);

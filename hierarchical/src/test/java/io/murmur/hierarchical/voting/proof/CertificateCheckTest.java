@@ -72,20 +72,20 @@ class CertificateCheckTest {
     }
 
     private DecisionProof record(Certificate certificate) {
-        SignedEpoch founding = new SignedEpoch(epoch, AUTHORITY.sign(SignedEpoch.subject(epoch, hasher)));
-        return new DecisionProof(new EpochTrail(founding, List.of()), KEY, QUESTION.encode(), certificate);
+        SignedEpoch signedEpoch = new SignedEpoch(epoch, AUTHORITY.sign(SignedEpoch.subject(epoch, hasher)));
+        return new DecisionProof(new EpochTrail(signedEpoch, List.of()), KEY, QUESTION.encode(), certificate);
     }
 
     private DecisionProof good() {
         return signed(block(0, result(1, 1, 2, 1, 0, 1, 1)), 0, 2, 3, 5, 6);
     }
 
-    private void assertRefused(Refusal why, DecisionProof decision) {
+    private void assertRejected(Refusal why, DecisionProof decision) {
         assertEquals(new Finding.Refused(why), check.check(decision.encode(), AUTHORITY.publicKey()));
     }
 
     @Test
-    void acceptsWhatFiveOfSevenSigned() {
+    void acceptsFiveOfSevenSignatures() {
         DecisionProof good = good();
         Finding.Accepted accepted =
                 assertInstanceOf(Finding.Accepted.class, check.check(good.encode(), AUTHORITY.publicKey()));
@@ -97,22 +97,22 @@ class CertificateCheckTest {
     }
 
     @Test
-    void refusesItWithAnyByteChanged() {
+    void rejectsAProofWithAnyByteChanged() {
         byte[] good = good().encode().toArray();
         Set<Refusal> reasons = EnumSet.noneOf(Refusal.class);
         for (int at = 0; at < good.length; at++) {
             byte[] bad = good.clone();
             bad[at] ^= (byte) (1 << (at % 8));
-            Finding.Refused refused = assertInstanceOf(
+            Finding.Refused rejected = assertInstanceOf(
                     Finding.Refused.class, check.check(Bytes.of(bad), AUTHORITY.publicKey()), "byte " + at);
-            reasons.add(refused.why());
+            reasons.add(rejected.why());
         }
         assertTrue(reasons.containsAll(EnumSet.of(
                 Refusal.UNREADABLE, Refusal.OTHER_AUTHORITY, Refusal.FORGED_SIGNATURE, Refusal.OTHER_QUESTION)));
     }
 
     @Test
-    void refusesEveryPartOfIt() {
+    void rejectsEveryTruncatedProof() {
         byte[] good = good().encode().toArray();
         for (int length = 0; length < good.length; length++) {
             assertEquals(
@@ -122,75 +122,75 @@ class CertificateCheckTest {
     }
 
     @Test
-    void refusesTheVotersOfAnotherAuthority() {
+    void rejectsTheVotersOfAnotherAuthority() {
         assertEquals(
                 new Finding.Refused(Refusal.OTHER_AUTHORITY),
                 check.check(good().encode(), new TestKey(101).publicKey()));
     }
 
     @Test
-    void refusesABlockOfAnotherEpoch() {
-        assertRefused(Refusal.OTHER_EPOCH, signed(block(1, result(1, 1, 1, 1, 1, 1, 1)), 0, 1, 2, 3, 4));
+    void rejectsABlockOfAnotherEpoch() {
+        assertRejected(Refusal.OTHER_EPOCH, signed(block(1, result(1, 1, 1, 1, 1, 1, 1)), 0, 1, 2, 3, 4));
     }
 
     @Test
-    void refusesAResultThatTheAnswersDoNotGive() {
+    void rejectsAnOutcomeThatContradictsItsAnswers() {
         QuestionResult fair = result(1, 1, 1, 1, 1, 2, 2);
         QuestionResult turned = new QuestionResult(id, QuestionOutcome.DECIDED, 2, fair.answers());
-        assertRefused(Refusal.FALSE_COUNT, signed(block(0, turned), 0, 1, 2, 3, 4));
+        assertRejected(Refusal.FALSE_COUNT, signed(block(0, turned), 0, 1, 2, 3, 4));
     }
 
     @Test
-    void refusesAChoiceThatTheQuestionDoesNotHave() {
+    void rejectsAChoiceThatTheQuestionDoesNotHave() {
         int beyond = QUESTION.choices().size() + 1;
-        assertRefused(Refusal.FALSE_COUNT, signed(block(0, result(1, 1, 1, 1, 1, 1, beyond)), 0, 1, 2, 3, 4));
+        assertRejected(Refusal.FALSE_COUNT, signed(block(0, result(1, 1, 1, 1, 1, 1, beyond)), 0, 1, 2, 3, 4));
         QuestionResult chosen = result(beyond, beyond, beyond, beyond, beyond, beyond, beyond);
-        assertRefused(Refusal.FALSE_COUNT, signed(block(0, chosen), 0, 1, 2, 3, 4));
+        assertRejected(Refusal.FALSE_COUNT, signed(block(0, chosen), 0, 1, 2, 3, 4));
     }
 
     @Test
-    void refusesWhatFourOfSevenSigned() {
-        assertRefused(Refusal.NO_QUORUM, signed(block(0, result(1, 1, 1, 1, 1, 1, 1)), 0, 1, 2, 3));
+    void rejectsFourOfSevenSignatures() {
+        assertRejected(Refusal.NO_QUORUM, signed(block(0, result(1, 1, 1, 1, 1, 1, 1)), 0, 1, 2, 3));
     }
 
     @Test
-    void refusesASignatureInTheNameOfAnother() {
+    void rejectsASignatureByAnotherVotersKey() {
         Block block = block(0, result(1, 1, 1, 1, 1, 1, 1));
         List<Vote> precommits = IntStream.range(0, 5)
                 .mapToObj(voter -> precommit(block, voter, keys.get(Math.min(voter, 3))))
                 .toList();
-        assertRefused(Refusal.FORGED_SIGNATURE, record(new Certificate(block, ROUND, precommits)));
+        assertRejected(Refusal.FORGED_SIGNATURE, record(new Certificate(block, ROUND, precommits)));
     }
 
     @Test
-    void refusesASignatureOfNoVoter() {
+    void rejectsASignerOutsideTheVoterSet() {
         Block block = block(0, result(1, 1, 1, 1, 1, 1, 1));
         List<Vote> precommits = IntStream.of(0, 1, 2, 3, 4, 7)
                 .mapToObj(voter -> precommit(block, voter, voter < 7 ? keys.get(voter) : new TestKey(50)))
                 .toList();
-        assertRefused(Refusal.UNKNOWN_VOTER, record(new Certificate(block, ROUND, precommits)));
+        assertRejected(Refusal.UNKNOWN_VOTER, record(new Certificate(block, ROUND, precommits)));
     }
 
     @Test
-    void refusesTheAnswerToAnotherQuestion() {
+    void rejectsTheResultOfAnotherQuestion() {
         DecisionProof good = good();
         Bytes other = new Question("roll out v3?", QUESTION.choices(), QUESTION.endMillis()).encode();
-        assertRefused(Refusal.OTHER_QUESTION, new DecisionProof(good.trail(), KEY, other, good.certificate()));
+        assertRejected(Refusal.OTHER_QUESTION, new DecisionProof(good.trail(), KEY, other, good.certificate()));
     }
 
     @Test
-    void saysHowManyVotersMayFail() {
+    void anEpochComputesHowManyFailuresItTolerates() {
         assertEquals(
                 List.of(0, 0, 0, 1, 1, 1, 2, 2, 2, 3),
                 IntStream.rangeClosed(1, 10)
                         .mapToObj(voters ->
-                                borne(IntStream.generate(() -> 1).limit(voters).toArray()))
+                                tolerated(IntStream.generate(() -> 1).limit(voters).toArray()))
                         .toList());
-        assertEquals(0, borne(4, 1, 1, 1, 1, 1, 1), "the heavy one is needed");
-        assertEquals(1, borne(3, 2, 2, 2, 1), "any one, but not any two");
+        assertEquals(0, tolerated(4, 1, 1, 1, 1, 1, 1), "the heavy one is needed");
+        assertEquals(1, tolerated(3, 2, 2, 2, 1), "any one, but not any two");
     }
 
-    private int borne(int... weights) {
+    private int tolerated(int... weights) {
         return epoch(IntStream.range(0, weights.length).mapToObj(TestKey::new).toList(), weights)
                 .failuresBorne();
     }

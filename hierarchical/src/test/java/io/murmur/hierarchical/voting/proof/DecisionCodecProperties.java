@@ -101,14 +101,14 @@ class DecisionCodecProperties {
     }
 
     @Property(tries = 300)
-    void aMessageIsReadAsItWasWritten(@ForAll long seed) {
+    void messagesRoundTrip(@ForAll long seed) {
         Content content = content(new Random(seed));
         assertEquals(content, DecisionCodec.read(DecisionCodec.write(content), hasher));
     }
 
-    /** Each message has one encoding: other bytes are another message, or none. */
+    /** Each message has exactly one encoding. */
     @Property(tries = 300)
-    void changedBytesAreAnotherMessageOrNone(@ForAll long seed) {
+    void mutatedBytesAreRejectedOrCanonical(@ForAll long seed) {
         Random random = new Random(seed);
         byte[] bytes = DecisionCodec.write(content(random)).toArray();
         bytes[random.nextInt(bytes.length)] ^= (byte) (1 + random.nextInt(255));
@@ -117,7 +117,7 @@ class DecisionCodecProperties {
     }
 
     @Property(tries = 300)
-    void anyBytesAreReadWithoutHarm(@ForAll byte[] any) {
+    void decodingArbitraryBytesNeverThrows(@ForAll byte[] any) {
         Bytes bytes = Bytes.of(any);
         assertDoesNotThrow(() -> DecisionCodec.read(bytes, hasher));
         assertDoesNotThrow(() -> VoterStateCodec.read(bytes, hasher));
@@ -131,7 +131,7 @@ class DecisionCodecProperties {
     }
 
     @Property(tries = 100)
-    void aVoterRemembersAllThatItSigned(@ForAll long seed) {
+    void voterStateRoundTrips(@ForAll long seed) {
         Random random = new Random(seed);
         ValidBlock valid = random.nextBoolean()
                 ? null
@@ -150,9 +150,9 @@ class DecisionCodecProperties {
         assertEquals(state, VoterStateCodec.read(VoterStateCodec.write(state), hasher));
     }
 
-    /** What agents of a local network can send and store, whatever the options: a datagram of 1,200 bytes and an entry. */
+    /** The limits on a local network, under any settings: a datagram of 1,200 bytes, and one entry. */
     @Example
-    void theMostVotersHaveRoomForTheirResults() {
+    void aFullBlockOfTheLargestVoterSetFitsADatagramAndAnEntry() {
         Random random = new Random(1);
         VoterSet voters =
                 VoterSet.of(IntStream.range(0, Epoch.VOTERS_MAX).map(_ -> 1).toArray());
