@@ -1,4 +1,4 @@
-# A third of the voters is silent. That stops every decision, so nothing is promised, but nothing false is decided either.
+# A third of the voters is silent. That blocks every decision, so liveness is not guaranteed, but safety holds.
 agents: 9
 liars:
   - {kind: silent, count: 3}

@@ -1,4 +1,4 @@
-# One liar of each kind, again just less than a third. The honest voters decide.
+# One Byzantine voter of each kind, together just under a third. The honest voters decide.
 agents: 16
 liars:
   - {kind: equivocate}

@@ -1,4 +1,4 @@
-# All voters are killed while questions are open and half answered. Each question gets one result.
+# All voters are killed while questions are open and partly answered. Each question gets one result.
 questions:
   - {by: all, count: 4, every: 500ms, answerAfter: 1s}
   - {by: o0, answers: split, until: 5s}

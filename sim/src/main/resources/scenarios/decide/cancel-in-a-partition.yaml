@@ -1,4 +1,4 @@
-# A question is asked and cancelled while half of the voters cannot hear of it.
+# A question is asked and cancelled while half of the voters are partitioned from its author.
 questions:
   - {at: 1s, answers: none, until: 1h, cancelAfter: 2s}
 faults:

@@ -1,4 +1,4 @@
-# Disks of honest voters lose the block that they are locked on. After a crash they vote for another one.
+# Honest voters lose their locks in a crash, and then vote for another block.
 agents: 10
 liars:
   - {kind: equivocate, count: 3}

@@ -1,4 +1,4 @@
-# An author leaves for good. After more results than agents remember all restart, and none opens its question again.
+# An author leaves permanently, and its result is pruned. All voters restart, and none reopens the question.
 blocksKept: 8
 resultsKept: 56
 questions:

@@ -1,4 +1,4 @@
-# Disks of honest voters lose what they signed. After a crash they sign something else in the same round.
+# Honest voters lose their signed messages in a crash, and then equivocate.
 agents: 10
 liars:
   - {kind: equivocate, count: 3}

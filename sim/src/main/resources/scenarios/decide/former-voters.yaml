@@ -1,5 +1,5 @@
-# Three of four voters are replaced. They run on from a backup, reject a question that the new voters accept, and rejoin with a
-# longer chain.
+# Three of four voters are replaced. They continue from a backup, reject a question that the new voters accept, and
+# rejoin with a longer chain.
 observers: 3
 questions:
   - {answerAfter: 8s}

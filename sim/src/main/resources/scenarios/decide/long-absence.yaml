@@ -1,4 +1,4 @@
-# A voter misses more blocks than agents keep. Then another one fails, and a question from before needs the first one's vote.
+# A voter misses more blocks than agents retain. Then another fails, and an older question needs the first one's vote.
 blocksKept: 8
 questions:
   - {answerAfter: 30s}

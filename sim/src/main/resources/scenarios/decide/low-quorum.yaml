@@ -1,4 +1,4 @@
-# Honest voters decide with a third of the votes. A certificate with so few proves nothing.
+# Honest voters treat a third of the votes as a quorum. Their certificates fail verification.
 agents: 10
 liars:
   - {kind: equivocate, count: 3}

@@ -1,2 +1,2 @@
-# Each seed draws about four kinds of trouble, at times that overlap.
+# Each seed draws about four kinds of trouble, at overlapping times.
 troubles: all

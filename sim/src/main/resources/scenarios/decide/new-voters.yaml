@@ -1,4 +1,4 @@
-# Two agents that missed more blocks than agents keep become voters, while an old question is open.
+# Two agents that missed more blocks than agents retain become voters while an old question is open.
 observers: 2
 blocksKept: 8
 questions:

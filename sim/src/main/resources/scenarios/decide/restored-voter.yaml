@@ -1,4 +1,4 @@
-# A voter restarts from a copy of its disk that knows nothing of its last votes and results.
+# A voter restarts from a backup that lacks its last votes and results.
 questions:
   - {count: 10, every: 500ms, answerAfter: 1s}
 faults:

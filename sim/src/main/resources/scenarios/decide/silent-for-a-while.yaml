@@ -1,4 +1,5 @@
-# More than a third is silent for 20 s, and nobody can decide without them. They are honest otherwise, so all decide afterwards.
+# More than a third of the voters are silent for 20 s, which blocks a decision. Then they follow the protocol, and all
+# decide.
 agents: 10
 liars:
   - {kind: silent, count: 4, to: 20s}

@@ -1,4 +1,4 @@
-# Honest voters do not check signatures, so a single liar votes for all of them.
+# Honest voters do not verify signatures, so one Byzantine voter can vote for all of them.
 agents: 10
 liars:
   - {kind: forge}

@@ -1,5 +1,5 @@
-# As many liars as there may be, just less than a third, each with two lives. The network is bad for 10 s, and all voters
-# crash in that time. Then the honest ones decide, and only one block.
+# The maximum number of Byzantine voters, just under a third, all equivocating. The network is unstable for 10 s, during
+# which all voters crash. Then the honest voters decide one block.
 agents: 10
 liars:
   - {kind: equivocate, count: 3}

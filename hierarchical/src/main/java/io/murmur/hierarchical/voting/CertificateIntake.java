@@ -29,19 +29,20 @@ final class CertificateIntake {
     /** Verified certificates of past epochs that wait for their successor block, by block hash. */
     private final Map<Hash, Certificate> unlinked = new LinkedHashMap<>();
 
-    CertificateIntake(AgentContext local, DecisionSettings settings, SignatureCheck signatures, ChainFollower follower) {
+    CertificateIntake(
+            AgentContext local, DecisionSettings settings, SignatureCheck signatures, ChainFollower follower) {
         this.local = local;
         this.signatures = signatures;
         this.follower = follower;
         this.unlinkedMax = 4 * settings.blocksKept();
     }
 
-    void learnt(Entry entry, Chain chain) {
+    void onEntry(Entry entry, Chain chain) {
         Certificate certificate =
                 Certificate.read(Bytes.of(entry.value()), local.tools().hasher());
         String name = DecisionNames.of(entry);
         if (certificate == null || !name.equals(DecisionNames.certificate(certificate.block()))) {
-            follower.republisher().deleted(name);
+            follower.republisher().onDeleted(name);
             return;
         }
         Block block = certificate.block();
@@ -50,11 +51,11 @@ final class CertificateIntake {
             follower.oldEntries().add(block.height(), Bytes.of(entry.keyBytes()));
         }
         if (isAwaited(name, certificate)) {
-            follower.publisher().learnt(name);
+            follower.publisher().onPublished(name);
         }
         if (chain.accepts(block)) {
             if (isAuthentic(certificate)) {
-                close(certificate, chain);
+                commit(certificate, chain);
             }
         } else if (!chain.isGap(block.height())) {
             republishIfReplaced(certificate, chain);
@@ -68,8 +69,8 @@ final class CertificateIntake {
 
     /** Returns whether this agent is due to publish the same block. Also checks the signatures, which may be forged. */
     private boolean isAwaited(String name, Certificate certificate) {
-        Certificate awaited =
-                Certificate.read(follower.publisher().awaited(name), local.tools().hasher());
+        Certificate awaited = Certificate.read(
+                follower.publisher().pending(name), local.tools().hasher());
         return awaited != null
                 && awaited.block().hash().equals(certificate.block().hash())
                 && (awaited.encode().equals(certificate.encode()) || isAuthentic(certificate));
@@ -78,14 +79,15 @@ final class CertificateIntake {
     private boolean isAuthentic(Certificate certificate) {
         SignedEpoch signedEpoch = follower.epochs().of(certificate.block().epoch());
         return signedEpoch != null
-                && certificate.isOf(signedEpoch.epoch(), signatures, local.tools().hasher());
+                && certificate.isValidIn(
+                        signedEpoch.epoch(), signatures, local.tools().hasher());
     }
 
     /** Commits a block, then the waiting blocks that it links to the chain. */
-    private void close(Certificate certificate, Chain chain) {
+    private void commit(Certificate certificate, Chain chain) {
         Certificate next = certificate;
         while (next != null && chain.accepts(next.block())) {
-            follower.close(next);
+            follower.commit(next);
             next = unlinked.remove(next.block().previous());
         }
     }

@@ -130,7 +130,7 @@ final class ChainFollower {
     }
 
     /** Signals that questions, evidence or epochs have changed. */
-    void changed() {
+    void onChange() {
         version++;
         if (voter != null) {
             voter.reevaluate();
@@ -143,14 +143,14 @@ final class ChainFollower {
         ownBallots.restore(records);
         SignedEpoch current = epochs.current();
         if (current != null) {
-            Chain before =
-                    openChain(epochs.started().firstEntry().getValue().founding().epoch());
-            before.begin(current.epoch());
+            Chain before = openChain(
+                    epochs.started().firstEntry().getValue().founding().epoch());
+            before.startEpoch(current.epoch());
             store.keepSoon(before.restore(records));
-            begin(current);
-            republisher.restarted(before);
+            startEpoch(current);
+            republisher.onRestart(before);
             if (!before.successor().isZero()) {
-                succeed(epochs.get(before.successor())); // the agent stopped between two epochs
+                finishEpoch(epochs.get(before.successor())); // the agent stopped between two epochs
             } else if (voter != null) {
                 voter.restore(records);
             }
@@ -169,13 +169,13 @@ final class ChainFollower {
         Chain now = chain;
         if (now == null) {
             now = openChain(next.epoch());
-            store.keepSoon(epochs.begin(next, null));
+            store.keepSoon(epochs.start(next, null));
         } else {
-            store.keepSoon(epochs.begin(next, now.certificate(now.height() - 1)));
-            now.begin(next.epoch());
+            store.keepSoon(epochs.start(next, now.certificate(now.height() - 1)));
+            now.startEpoch(next.epoch());
         }
         questions.clearBallots();
-        begin(next);
+        startEpoch(next);
         if (voter != null) {
             // an epoch signed by the authority is already published, unless its publisher deleted it
             publisher.epoch(next, next.epoch().changes() > 0 ? voter.self() : 1 + voter.self());
@@ -184,17 +184,17 @@ final class ChainFollower {
         onProgress.run();
     }
 
-    private void begin(SignedEpoch signedEpoch) {
+    private void startEpoch(SignedEpoch signedEpoch) {
         Chain now = Objects.requireNonNull(chain, "an epoch has a chain");
-        NextEpoch after = Objects.requireNonNull(nextEpoch, "a chain has successors");
+        NextEpoch after = Objects.requireNonNull(nextEpoch, "created with the chain");
         Epoch epoch = signedEpoch.epoch();
         version++;
         boolean wasVoter = voter != null && voter.hasVote();
         if (voter != null) {
-            voter.end();
+            voter.stop();
         }
         int self = epoch.voter(own.publicKey());
-        Voter.Memory memory = new Voter.Memory(ownBallots, publisher, after);
+        Voter.Shared shared = new Voter.Shared(ownBallots, publisher, after);
         voter = self < 0
                 ? null
                 : new Voter(
@@ -206,31 +206,32 @@ final class ChainFollower {
                         now,
                         questions,
                         self,
-                        memory,
-                        this::accuse,
-                        this::close);
+                        shared,
+                        this::addEvidence,
+                        this::commit);
         local.observe(new DecisionEvent.EpochBegan(
                 epoch.number(), epoch.votes(), voter != null && voter.hasVote(), wasVoter));
     }
 
     /** Adds evidence to the pool. Returns whether it is valid and new. */
-    boolean accuse(Evidence evidence) {
+    boolean addEvidence(Evidence evidence) {
         SignedEpoch of = epochs.of(evidence.epoch());
         SignedEpoch now = epochs.current();
         if (of == null || now == null || !evidencePool.add(evidence, of.epoch())) {
             return false;
         }
         Bytes key = of.epoch().voters().get(evidence.voter()).key();
-        if (evidencePool.isOpen(key, now.epoch())) { // otherwise a restarted agent is seeing evidence that was already punished
+        if (evidencePool.isPending(
+                key, now.epoch())) { // otherwise a restarted agent is seeing evidence that was already punished
             long agent = VoterDirectory.identity(key, hasher()).prefix();
             local.observe(new DecisionEvent.Contradicted(evidence.lie(), agent));
         }
-        changed();
+        onChange();
         return true;
     }
 
     /** Commits a block and closes its questions, whether this agent decided it or received its certificate. */
-    void close(Certificate certificate) {
+    void commit(Certificate certificate) {
         Chain now = chain;
         if (now == null) {
             return;
@@ -245,13 +246,13 @@ final class ChainFollower {
         oldEntries.delete(now.recent());
         boolean isLast = certificate.block().height() == now.height() - 1;
         if (update.isRollback()) {
-            rolledBack(isLast);
+            onRollback(isLast);
         }
         if (voter != null) {
-            voter.closed();
+            voter.onCommit();
         }
         if (isLast && !now.successor().isZero()) {
-            succeed(next);
+            finishEpoch(next);
         } else if (update.isRollback()) {
             onProgress.run();
         }
@@ -272,17 +273,17 @@ final class ChainFollower {
     }
 
     /** Stores a question whose entry arrived after its result. */
-    void closedEarlier(AskedQuestion asked) {
+    void onClosedQuestion(AskedQuestion asked) {
         if (chain != null) {
             store.keepSoon(chain.add(asked));
             oldEntries.closed(asked, chain.closedAt(asked.id()));
-            changed();
+            onChange();
         }
     }
 
     /** Discards state derived from rolled-back blocks. The questions are then read from their entries again. */
-    private void rolledBack(boolean isLast) {
-        questions.held().forEach(questions::remove);
+    private void onRollback(boolean isLast) {
+        questions.stored().forEach(questions::remove);
         oldEntries.clear();
         if (isLast && voter != null) {
             store.keepSoon(Collections.singletonMap(OpenBlock.STATE, Bytes.NONE));
@@ -291,13 +292,13 @@ final class ChainFollower {
     }
 
     /** Finishes the epoch, and enters the next one if it is known. */
-    private void succeed(@Nullable SignedEpoch next) {
+    private void finishEpoch(@Nullable SignedEpoch next) {
         if (next != null) {
             enter(next);
             return;
         }
         if (voter != null) {
-            voter.end();
+            voter.stop();
         }
         onProgress.run(); // the next epoch's entry may have arrived before the certificate
     }

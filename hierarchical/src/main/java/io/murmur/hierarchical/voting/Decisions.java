@@ -182,7 +182,7 @@ public final class Decisions {
         if (name.startsWith(DecisionNames.QUESTION) && chain != null) {
             questionIntake.onQuestionEntry(entry, chain);
         } else if (name.startsWith(DecisionNames.CERTIFICATE) && chain != null) {
-            certificateIntake.learnt(entry, chain);
+            certificateIntake.onEntry(entry, chain);
         } else if (name.startsWith(DecisionNames.OPEN)) {
             questionIntake.onListEntry(entry);
         } else if (name.startsWith(DecisionNames.EPOCH)) {
@@ -190,7 +190,7 @@ public final class Decisions {
         } else if (name.startsWith(DecisionNames.EVIDENCE)) {
             onEvidenceEntry(entry);
         } else if (name.equals(DecisionNames.VOTER) && voter != null) {
-            voter.isAt(entry.owner(), Bytes.of(entry.value()));
+            voter.onAddressEntry(entry.owner(), Bytes.of(entry.value()));
         } else {
             onPassportOrRevocation(name, entry);
         }
@@ -198,10 +198,10 @@ public final class Decisions {
 
     private void onPassportOrRevocation(String name, Entry entry) {
         if (passports.learnt(name, entry)) {
-            follower.changed();
+            follower.onChange();
         }
         if (passports.knownRevocation(entry) != null) {
-            follower.publisher().learnt(name);
+            follower.publisher().onPublished(name);
         }
     }
 
@@ -212,15 +212,15 @@ public final class Decisions {
                 && entry.scope() == Scope.SWARM
                 && OwnedKey.isOwned(entry.keyBytes())
                 && !entry.isTombstone()) {
-            questionIntake.dropped(entry);
-            follower.republisher().dropped(DecisionNames.of(entry), passports.knownRevocation(entry), chain);
+            questionIntake.onDropped(entry);
+            follower.republisher().onDropped(DecisionNames.of(entry), passports.knownRevocation(entry), chain);
         }
     }
 
     private void onEpochEntry(Entry entry) {
         SignedEpoch found = SignedEpoch.read(Bytes.of(entry.value()), hasher());
         if (found == null) {
-            follower.republisher().deleted(DecisionNames.of(entry));
+            follower.republisher().onDeleted(DecisionNames.of(entry));
             return;
         }
         Epoch epoch = found.epoch();
@@ -233,12 +233,12 @@ public final class Decisions {
             store.keepSoon(epochs.learn(verified));
         }
         if (epochs.get(epoch.hash()) != null) {
-            follower.publisher().learnt(DecisionNames.epoch(epoch));
+            follower.publisher().onPublished(DecisionNames.epoch(epoch));
         }
         if (isNamed || (now == null && isSignedByAuthority && epoch.number() == 0)) {
             follower.enter(verified);
         } else if (isSignedByAuthority) {
-            follower.changed();
+            follower.onChange();
         }
     }
 
@@ -248,8 +248,8 @@ public final class Decisions {
         if (evidence == null || of == null || !evidence.proves(of.epoch(), signatures, hasher())) {
             return;
         }
-        follower.publisher().learnt(DecisionNames.evidence(evidence));
-        boolean _ = follower.accuse(evidence);
+        follower.publisher().onPublished(DecisionNames.evidence(evidence));
+        boolean _ = follower.addEvidence(evidence);
         Chain now = follower.chain();
         if (entry.owner() == local.id() && now != null) {
             follower.oldEntries().add(now.height(), Bytes.of(entry.keyBytes()));
@@ -274,7 +274,7 @@ public final class Decisions {
             return VoteOutcome.BARRED;
         }
         VoteOutcome outcome = voter.vote(question, choice);
-        follower.changed();
+        follower.onChange();
         voter.settle();
         return outcome;
     }
@@ -321,7 +321,11 @@ public final class Decisions {
         return chain == null
                 ? DecisionView.NONE
                 : DecisionView.of(
-                        follower.epochs(), chain, questions, follower.evidencePool(), voter == null ? -1 : voter.self());
+                        follower.epochs(),
+                        chain,
+                        questions,
+                        follower.evidencePool(),
+                        voter == null ? -1 : voter.self());
     }
 
     /** Returns whether a publication, an agreement or a voter's open question is pending. */

@@ -62,7 +62,11 @@ final class QuestionIntake {
     private record Deferred(Hash id, QuestionOrigin origin, long author, long endMillis) {}
 
     QuestionIntake(
-            AgentContext local, ChainFollower follower, Questions questions, OpenLists lists, DroppedQuestions dropped) {
+            AgentContext local,
+            ChainFollower follower,
+            Questions questions,
+            OpenLists lists,
+            DroppedQuestions dropped) {
         this.local = local;
         this.follower = follower;
         this.questions = questions;
@@ -98,7 +102,7 @@ final class QuestionIntake {
     // --- entries ---------------------------------------------------------------------------------------------------
 
     void onListEntry(Entry entry) {
-        lists.learnt(entry);
+        lists.onEntry(entry);
         isStale = true;
     }
 
@@ -108,7 +112,7 @@ final class QuestionIntake {
     }
 
     /** Retains an entry that clock repair removed from the state, if its question is open. */
-    void dropped(Entry entry) {
+    void onDropped(Entry entry) {
         if (isOpen(Bytes.of(entry.keyBytes()))) {
             dropped.add(entry);
         }
@@ -130,7 +134,7 @@ final class QuestionIntake {
         deferred.remove(key);
         if (before != null && (read == null || !before.id().equals(read.asked().id()))) {
             before.orphan(); // the author deleted or overwrote it
-            follower.changed();
+            follower.onChange();
         }
         if (read == null) {
             return;
@@ -140,12 +144,12 @@ final class QuestionIntake {
         if (known != null) {
             if (read.isCancelled() && !known.isCancelled()) {
                 known.cancel();
-                follower.changed();
+                follower.onChange();
             }
         } else if (chain.isClosed(asked.id())) {
-            follower.closedEarlier(asked);
+            follower.onClosedQuestion(asked);
         } else if (hasNoResultBefore(asked.id(), read.origin(), chain.horizon(), chain)
-                && questions.hasRoom(asked.author(), chain.voterIds())) {
+                && questions.hasCapacity(asked.author(), chain.voterIds())) {
             open(read);
         } else {
             defer(asked, read.origin());
@@ -166,10 +170,10 @@ final class QuestionIntake {
         }
         Voter voter = follower.voter();
         if (voter != null) {
-            voter.asked(open);
+            voter.onQuestion(open);
         }
         local.observe(new DecisionEvent.Asked(asked.id(), asked.author()));
-        follower.changed();
+        follower.onChange();
     }
 
     private void defer(AskedQuestion asked, QuestionOrigin origin) {
@@ -191,7 +195,7 @@ final class QuestionIntake {
         isStale = false;
         reviewedVersion = chain.version();
         lists.expire(chain);
-        for (OpenQuestion question : questions.held()) {
+        for (OpenQuestion question : questions.stored()) {
             if (!isUndecided(question, chain) && !hasNoResultBefore(question, chain.horizon(), chain)) {
                 questions.remove(question);
                 defer(question.asked(), question.origin());
@@ -202,7 +206,7 @@ final class QuestionIntake {
         if (publishedCheckpoint != lists.checkpoint(chain)) {
             publish(chain);
         }
-        follower.changed();
+        follower.onChange();
         return true;
     }
 
@@ -214,7 +218,7 @@ final class QuestionIntake {
         for (Map.Entry<Bytes, Deferred> each : new LinkedHashMap<>(deferred).entrySet()) {
             Deferred question = each.getValue();
             boolean isOpen = chain.isAfter(question.origin, chain.horizon()) || confirmed.contains(question.id);
-            if (chain.isClosed(question.id) || (isOpen && questions.hasRoom(question.author, chain.voterIds()))) {
+            if (chain.isClosed(question.id) || (isOpen && questions.hasCapacity(question.author, chain.voterIds()))) {
                 deferred.remove(each.getKey());
                 Entry entry = entry(each.getKey());
                 if (entry != null) {
@@ -232,7 +236,7 @@ final class QuestionIntake {
         if (chain.complete().equals(chain.horizon())) { // otherwise retry when the missing blocks arrive
             publishedCheckpoint = lists.checkpoint(chain);
         }
-        lists.publish(chain, questions.held().stream().filter(question -> isUndecided(question, chain)));
+        lists.publish(chain, questions.stored().stream().filter(question -> isUndecided(question, chain)));
     }
 
     /** Schedules the periodic check while any question is open. */
@@ -246,9 +250,9 @@ final class QuestionIntake {
     /** Drops questions whose entries have been missing too long, and updates this voter's list. */
     void fire(Chain chain) {
         isTicking = false;
-        for (OpenQuestion question : questions.held()) {
+        for (OpenQuestion question : questions.stored()) {
             if (question.countLateCheck(isLate(question, chain))) {
-                follower.changed();
+                follower.onChange();
             }
             Entry entry = entry(question.asked().key());
             if (question.countCheck(question.isOrphan() || entry == null) >= CHECKS_WITHOUT_ENTRY_MAX) {

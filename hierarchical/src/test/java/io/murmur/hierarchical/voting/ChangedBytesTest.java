@@ -115,13 +115,13 @@ class ChangedBytesTest {
         return switch (content) {
             case Content.OfBallot(var ballot) ->
                 ballot.voter() < VOTERS
-                        && TestKey.isBy(
+                        && TestKey.verify(
                                 keys.get(ballot.voter()).publicKey(),
                                 Ballot.subject(epoch, ballot.question(), ballot.choice(), hasher),
                                 ballot.signature());
             case Content.OfAgreement(var _, Signed signed) ->
                 signed.voter() < VOTERS
-                        && TestKey.isBy(
+                        && TestKey.verify(
                                 keys.get(signed.voter()).publicKey(),
                                 signed.subject(epoch.hash(), hasher),
                                 signed.signature());
@@ -139,7 +139,8 @@ class ChangedBytesTest {
                     Bytes.of(changed(DecisionCodec.write(good).toArray())), hasher);
             // the signature covers the epoch's hash, not its number
             assertTrue(
-                    bad == null || bad.epoch() != 0 || bad.equals(good) || !isAuthentic(bad), () -> good + " as " + bad);
+                    bad == null || bad.epoch() != 0 || bad.equals(good) || !isAuthentic(bad),
+                    () -> good + " as " + bad);
         }
     }
 
@@ -150,7 +151,7 @@ class ChangedBytesTest {
                 .toList();
         Bytes good =
                 new DecisionProof(trail, KEY, question.encode(), new Certificate(block(5), 0, precommits)).encode();
-        CertificateCheck check = new CertificateCheck(TestKey::isBy, hasher);
+        CertificateCheck check = new CertificateCheck(TestKey::verify, hasher);
         assertInstanceOf(CertificateCheck.Finding.Accepted.class, check.check(good, AUTHORITY.publicKey()));
         for (int change = 0; change < CHANGES; change++) {
             Bytes bad = Bytes.of(changed(good.toArray()));
@@ -173,12 +174,12 @@ class ChangedBytesTest {
             Bytes good = new ProvenLie(trail, evidence).encode();
             ProvenLie read = ProvenLie.read(good, hasher);
             assertNotNull(read);
-            assertNull(read.refusal(AUTHORITY.publicKey(), TestKey::isBy, hasher));
+            assertNull(read.refusal(AUTHORITY.publicKey(), TestKey::verify, hasher));
             assertEquals(evidence, read.evidence());
             for (int change = 0; change < CHANGES / equivocations.size(); change++) {
                 Bytes bytes = Bytes.of(changed(good.toArray()));
                 ProvenLie bad = bytes.equals(good) ? null : ProvenLie.read(bytes, hasher);
-                assertTrue(bad == null || bad.refusal(AUTHORITY.publicKey(), TestKey::isBy, hasher) != null);
+                assertTrue(bad == null || bad.refusal(AUTHORITY.publicKey(), TestKey::verify, hasher) != null);
             }
         }
     }
@@ -190,7 +191,7 @@ class ChangedBytesTest {
             for (Content other : messages) {
                 Evidence evidence = Evidence.of(one, other);
                 assertTrue(
-                        evidence == null || !evidence.proves(epoch, TestKey::isBy, hasher), () -> one + ", " + other);
+                        evidence == null || !evidence.proves(epoch, TestKey::verify, hasher), () -> one + ", " + other);
             }
         }
     }

@@ -311,7 +311,7 @@ final class DecidingSwarm {
     }
 
     /** Sends an arbitrary message from one agent to another. */
-    void tell(int from, int to, DecisionCodec.Content content) {
+    void send(int from, int to, DecisionCodec.Content content) {
         AgentContext sender = Objects.requireNonNull(contexts.get(id(from)));
         swarm.act(from, _ -> {
             DatagramWriter datagram = sender.open(Swarm.address(to), Scope.SWARM);

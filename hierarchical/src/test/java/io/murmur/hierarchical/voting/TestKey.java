@@ -28,7 +28,7 @@ public final class TestKey implements OwnSignature {
         return Bytes.of(signature);
     }
 
-    public static boolean isBy(Bytes key, Hash subject, Bytes signature) {
+    public static boolean verify(Bytes key, Hash subject, Bytes signature) {
         byte[] message = bytes(subject);
         return Ed25519.verify(signature.toArray(), 0, key.toArray(), 0, message, 0, message.length);
     }

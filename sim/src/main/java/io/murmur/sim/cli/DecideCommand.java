@@ -6,8 +6,8 @@ import io.murmur.sim.decide.DecisionsPlan;
 import io.murmur.sim.decide.DecisionsResult;
 import io.murmur.sim.decide.DecisionsRun;
 import io.murmur.sim.decide.Lies;
-import io.murmur.sim.decide.RoughStart;
 import io.murmur.sim.decide.RunResult;
+import io.murmur.sim.decide.UnstableNetwork;
 import io.murmur.sim.decide.VotingPlan;
 import io.murmur.sim.decide.VotingResult;
 import io.murmur.sim.decide.VotingRun;
@@ -44,7 +44,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Simulates voting. Without Byzantine voters it runs whole agents through restarts, restores, partitions"
                     + " and changes of voters, and checks that each question gets exactly one result.",
-            "With Byzantine voters, or more than " + Epoch.VOTERS_MAX + " voters, it runs only the agreement on one block."
+            "With Byzantine voters, or more than " + Epoch.VOTERS_MAX
+                    + " voters, it runs only the agreement on one block."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -100,8 +101,8 @@ final class DecideCommand implements Callable<Integer> {
             paramLabel = "HOW",
             description =
                     "What Byzantine voters do. equivocate: send conflicting messages; silent: send nothing; hide: send to"
- + " some voters only; forge: vote in the names of others; replay: resend old messages."
- + " Default: equivocate, or silent if they are a third of the voters or more.")
+                            + " some voters only; forge: vote in the names of others; replay: resend old messages."
+                            + " Default: equivocate, or silent if they are a third of the voters or more.")
     @Nullable
     Lies lies;
 
@@ -142,7 +143,8 @@ final class DecideCommand implements Callable<Integer> {
                 .parallel()
                 .mapToObj(run -> DecisionsRun.of(plans.apply(firstSeed + run)))
                 .toList();
-        new DecisionsReport(results, failed -> replay(voters, failed)).print(spec().commandLine().getOut());
+        new DecisionsReport(results, failed -> replay(voters, failed))
+                .print(spec().commandLine().getOut());
         return finish(results);
     }
 
@@ -191,14 +193,16 @@ final class DecideCommand implements Callable<Integer> {
         }
         boolean hasLiars = byzantine != null || lies != null;
         if (scenario != null && hasLiars) {
-            throw usageError("--byzantine and --lies cannot be combined with --scenario, which defines the Byzantine voters");
+            throw usageError(
+                    "--byzantine and --lies cannot be combined with --scenario, which defines the Byzantine voters");
         }
         if (!troubles.isEmpty() && (scenario != null || hasLiars)) {
             throw usageError("--troubles cannot be combined with --scenario, --byzantine or --lies");
         }
         List<String> known = DecisionsScenarioReader.troubleWords();
         if (!known.containsAll(troubles)) {
-            throw usageError("--troubles " + String.join(",", troubles) + ": expected some of " + String.join(", ", known));
+            throw usageError(
+                    "--troubles " + String.join(",", troubles) + ": expected some of " + String.join(", ", known));
         }
         if (scenario == null && agents == null && !hasLiars && troubles.isEmpty()) {
             troubles = List.of("all");
@@ -234,7 +238,8 @@ final class DecideCommand implements Callable<Integer> {
         BigDecimal liars = byzantine == null ? BigDecimal.ZERO : byzantine;
         try {
             if (byzantine == null && lies == null && agents <= Epoch.VOTERS_MAX) {
-                return new VotingPlan(agents, List.of(), RoughStart.USUAL, VotingPlan.CRASHES_USUAL, Set.of(), 1);
+                return new VotingPlan(
+                        agents, List.of(), UnstableNetwork.DEFAULT, VotingPlan.CRASHES_DEFAULT, Set.of(), 1);
             }
             int count = count(liars, agents);
             return VotingPlan.of(agents, count, lies == null ? VotingPlan.worst(agents, count) : lies, 1);

@@ -161,7 +161,7 @@ final class DecidingAgent implements Host {
     public void observe(Event event) {
         if (event instanceof DecisionEvent.Decided result) {
             decided.add(result);
-            disk.learnt(result.height());
+            disk.recordBlock(result.height());
         } else if (event instanceof DecisionEvent.EpochBegan epoch) {
             isVoter = epoch.isVoter();
         }

@@ -50,7 +50,7 @@ final class DecisionsFaultInjector {
             }
             case Partition(TimeSpan span, List<Integer> agents) ->
                 during(span, () -> network.cutOff(agents), () -> network.reconnect(agents));
-            case Loss loss -> during(loss.span(), () -> network.begin(loss), () -> network.end(loss));
+            case Loss loss -> during(loss.span(), () -> network.add(loss), () -> network.remove(loss));
             case Clock(TimeSpan span, List<Integer> agents, long aheadNanos) ->
                 during(
                         span,

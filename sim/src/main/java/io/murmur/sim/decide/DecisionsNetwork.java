@@ -27,11 +27,11 @@ final class DecisionsNetwork {
         partitions.remove(side);
     }
 
-    void begin(DecisionsFault.Loss loss) {
+    void add(DecisionsFault.Loss loss) {
         losses.add(loss);
     }
 
-    void end(DecisionsFault.Loss loss) {
+    void remove(DecisionsFault.Loss loss) {
         losses.remove(loss);
     }
 

@@ -99,7 +99,7 @@ final class DecisionsSwarm {
 
     private Extension extension(AgentContext local, int index, SimulatedDisk disk) {
         Decisions decisions = new Decisions(
-                local, plan.settings(), signatures.of(index), signatures::isBy, IdealSignatures.key(AUTHORITY), disk);
+                local, plan.settings(), signatures.of(index), signatures::verify, IdealSignatures.key(AUTHORITY), disk);
         HierarchySettings tree = plan.tree();
         return tree == null
                 ? new FlatSwarm(decisions)

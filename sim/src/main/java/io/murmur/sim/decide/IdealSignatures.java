@@ -68,7 +68,7 @@ final class IdealSignatures {
         return Bytes.of(signature);
     }
 
-    boolean isBy(Bytes key, Hash subject, Bytes signature) {
+    boolean verify(Bytes key, Hash subject, Bytes signature) {
         return sign(key, subject).equals(signature);
     }
 }

@@ -39,7 +39,7 @@ final class SimulatedDisk implements DecisionStore {
     }
 
     /** Records for the checkers that the agent knows the block of a height. */
-    void learnt(long height) {
+    void recordBlock(long height) {
         knownBlocks = Math.max(knownBlocks, height + 1);
     }
 

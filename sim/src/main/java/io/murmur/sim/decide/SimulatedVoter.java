@@ -5,9 +5,9 @@ import io.murmur.hierarchical.voting.agreement.AgreementHost;
 import io.murmur.hierarchical.voting.agreement.AgreementSettings;
 import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.agreement.Decision;
-import io.murmur.hierarchical.voting.agreement.Exchange;
 import io.murmur.hierarchical.voting.agreement.Judgement;
 import io.murmur.hierarchical.voting.agreement.Missing;
+import io.murmur.hierarchical.voting.agreement.Retransmission;
 import io.murmur.hierarchical.voting.agreement.Signed;
 import io.murmur.hierarchical.voting.agreement.Step;
 import io.murmur.hierarchical.voting.agreement.VoterState;
@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A voter with a disk, a clock and crashes. It follows the protocol; its {@link Voice} determines what it sends. */
+/** A voter with a disk, a clock and crashes. It follows the protocol; its {@link Behaviour} determines what it sends. */
 final class SimulatedVoter implements AgreementHost {
     /** The maximum time from a crash to the restart. */
     static final long DOWN_NANOS = 2 * Timeline.SECOND;
@@ -28,13 +28,13 @@ final class SimulatedVoter implements AgreementHost {
     private static final long CLOCK_MILLIS = 6_000;
     private static final int FULL_DISK = 50;
 
-    private final Seat endpoint;
+    private final VoterEndpoint endpoint;
     private final VotingPlan plan;
     private final VotedQuestion question;
     private final IdealSignatures signatures;
     private final VotersNetwork network;
     private final Timeline time;
-    private final Voice behaviour;
+    private final Behaviour behaviour;
     private final SplittableRandom random;
     private final long clockMillis;
     private VoterState disk;
@@ -43,38 +43,38 @@ final class SimulatedVoter implements AgreementHost {
     /** The state that a crash discards. Not a record, because instances are compared by identity. */
     private static final class Running {
         private final Agreement agreement;
-        private final Exchange exchange;
+        private final Retransmission retransmission;
 
-        Running(Agreement agreement, Exchange exchange) {
+        Running(Agreement agreement, Retransmission retransmission) {
             this.agreement = agreement;
-            this.exchange = exchange;
+            this.retransmission = retransmission;
         }
     }
 
     /** Controls what a voter sends. */
-    interface Voice {
+    interface Behaviour {
         /** Sends a signed message to the other voters. */
-        void say(Signed message);
+        void broadcast(Signed message);
 
         /** Returns the messages to send in response to another voter's retransmission request. */
-        default List<Signed> answer(int other, List<Signed> response) {
+        default List<Signed> respond(int other, List<Signed> response) {
             return response;
         }
 
         /** Returns whether the voter sends retransmission requests. */
-        default boolean asks() {
+        default boolean sendsRequests() {
             return true;
         }
 
         /** Observes a received message. */
-        default void overhear(Signed message) {
+        default void observe(Signed message) {
             // honest voters need no hook
         }
 
-        void decided(Decision decision);
+        void onDecision(Decision decision);
     }
 
-    SimulatedVoter(Seat endpoint, Surroundings context, Voice behaviour, SplittableRandom random) {
+    SimulatedVoter(VoterEndpoint endpoint, VotingContext context, Behaviour behaviour, SplittableRandom random) {
         this.endpoint = endpoint;
         this.plan = context.plan();
         this.question = context.question();
@@ -87,7 +87,7 @@ final class SimulatedVoter implements AgreementHost {
         this.disk = VoterState.at(0);
     }
 
-    Seat endpoint() {
+    VoterEndpoint endpoint() {
         return endpoint;
     }
 
@@ -109,60 +109,62 @@ final class SimulatedVoter implements AgreementHost {
 
     void restart() {
         for (BrokenRule rule : BrokenRule.values()) {
-            disk = breaks(rule) ? rule.remembered(disk) : disk;
+            disk = breaks(rule) ? rule.afterCrash(disk) : disk;
         }
         start();
     }
 
     /** Only honest voters break rules. Byzantine behaviour is configured separately. */
     private boolean breaks(BrokenRule rule) {
-        return !endpoint.isLiar() && plan.breaks().contains(rule);
+        return !endpoint.isByzantine() && plan.breaks().contains(rule);
     }
 
     private void start() {
         Agreement agreement = new Agreement(
                 question.counted(), endpoint.voter(), question.epoch().seed(), disk, AgreementSettings.LOCAL, this);
-        Running started = new Running(agreement, new Exchange(agreement, endpoint.voter()));
+        Running started = new Running(agreement, new Retransmission(agreement, endpoint.voter()));
         running = started;
         agreement.start();
-        ask(started);
+        requestMissing(started);
     }
 
     /** Periodically requests lost messages from a random voter until there is a decision. */
-    private void ask(Running instance) {
+    private void requestMissing(Running instance) {
         if (instance != running || instance.agreement.decision() != null || network.size() == 1) {
             return;
         }
-        Missing missing = instance.exchange.ask();
+        Missing missing = instance.retransmission.nextRequest();
         int other = (endpoint.voter() + 1 + random.nextInt(network.size() - 1)) % network.size();
-        if (behaviour.asks()) {
-            network.send(endpoint, other, voter -> voter.answer(missing));
+        if (behaviour.sendsRequests()) {
+            network.send(endpoint, other, voter -> voter.respond(missing));
         }
-        time.after(RETRANSMIT_NANOS, () -> ask(instance));
+        time.after(RETRANSMIT_NANOS, () -> requestMissing(instance));
     }
 
-    private void answer(Missing missing) {
+    private void respond(Missing missing) {
         if (running != null) {
-            List<Signed> response = behaviour.answer(missing.voter(), running.exchange.answer(missing));
+            List<Signed> response = behaviour.respond(missing.voter(), running.retransmission.respond(missing));
             if (!response.isEmpty()) {
-                network.send(endpoint, missing.voter(), voter -> voter.hear(endpoint, response));
+                network.send(endpoint, missing.voter(), voter -> voter.receive(endpoint, response));
             }
         }
     }
 
     /** Handles messages that another voter sent or relayed. */
-    void hear(Seat from, List<Signed> messages) {
+    void receive(VoterEndpoint from, List<Signed> messages) {
         for (Signed message : messages) {
             if (running != null && isTrusted(from, message)) {
-                behaviour.overhear(message);
+                behaviour.observe(message);
                 running.agreement.receive(message);
             }
         }
     }
 
     /** Verifies only messages from Byzantine senders, for speed. An honest voter has verified what it relays. */
-    private boolean isTrusted(Seat from, Signed message) {
-        return !from.isLiar() || breaks(BrokenRule.SKIPS_SIGNATURES) || signatures.isAuthentic(message, question.epoch());
+    private boolean isTrusted(VoterEndpoint from, Signed message) {
+        return !from.isByzantine()
+                || breaks(BrokenRule.SKIPS_SIGNATURES)
+                || signatures.isAuthentic(message, question.epoch());
     }
 
     /** Returns the voter's wall-clock time, which is skewed by some seconds. */
@@ -181,8 +183,8 @@ final class SimulatedVoter implements AgreementHost {
     }
 
     @Override
-    public Judgement judge(Block block) {
-        return question.isTrue(block, nowMillis()) ? Judgement.ACCEPTED : Judgement.REFUSED;
+    public Judgement evaluate(Block block) {
+        return question.isAcceptable(block, nowMillis()) ? Judgement.ACCEPTED : Judgement.REJECTED;
     }
 
     @Override
@@ -191,7 +193,7 @@ final class SimulatedVoter implements AgreementHost {
     }
 
     @Override
-    public boolean keep(VoterState state) {
+    public boolean persist(VoterState state) {
         if (!network.isTimely() && random.nextInt(FULL_DISK) == 0) {
             return false;
         }
@@ -200,13 +202,13 @@ final class SimulatedVoter implements AgreementHost {
     }
 
     @Override
-    public void send(Signed message) {
-        behaviour.say(message);
+    public void broadcast(Signed message) {
+        behaviour.broadcast(message);
     }
 
     @Override
-    public void schedule(long delayNanos, Step step, int round) {
-        after(delayNanos, agreement -> agreement.expire(step, round));
+    public void scheduleTimeout(long delayNanos, Step step, int round) {
+        after(delayNanos, agreement -> agreement.onTimeout(step, round));
     }
 
     @Override
@@ -225,7 +227,7 @@ final class SimulatedVoter implements AgreementHost {
     }
 
     @Override
-    public void decided(Decision decision) {
-        behaviour.decided(decision);
+    public void onDecision(Decision decision) {
+        behaviour.onDecision(decision);
     }
 }

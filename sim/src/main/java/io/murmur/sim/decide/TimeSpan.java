@@ -20,7 +20,7 @@ public record TimeSpan(long fromNanos, long toNanos) {
         return toNanos == Long.MAX_VALUE;
     }
 
-    boolean holds(long nanos) {
+    boolean contains(long nanos) {
         return nanos >= fromNanos && nanos < toNanos;
     }
 }

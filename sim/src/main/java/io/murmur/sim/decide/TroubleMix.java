@@ -68,7 +68,8 @@ final class TroubleMix {
         for (int i = 0; i < 3; i++) {
             questions.add(QuestionBatch.accepted(agent(), randomTime(), random.nextLong(5 * SECOND)));
         }
-        questions.add(new QuestionBatch(agent(), randomTime(), 1, 0, 5 * SECOND, Answers.SPLIT, 0, QuestionBatch.NEVER));
+        questions.add(
+                new QuestionBatch(agent(), randomTime(), 1, 0, 5 * SECOND, Answers.SPLIT, 0, QuestionBatch.NEVER));
     }
 
     private void add(TroubleKind kind) {
@@ -85,7 +86,11 @@ final class TroubleMix {
             case CLOCK -> addClock();
             case FLOOD ->
                 questions.add(QuestionBatch.unanswered(
-                        outsider(), randomTime(), random.nextInt(10, 40), 10 * MILLI, random.nextLong(MILLI, 5 * SECOND)));
+                        outsider(),
+                        randomTime(),
+                        random.nextInt(10, 40),
+                        10 * MILLI,
+                        random.nextLong(MILLI, 5 * SECOND)));
             case FORGET -> addForget();
         }
     }

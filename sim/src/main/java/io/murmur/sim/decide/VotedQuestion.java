@@ -35,7 +35,8 @@ final class VotedQuestion {
         this.hasher = hasher;
         Hash seed = Hash.of(SplitMix64.mix(plan.seed()), plan.seed(), 0, 0);
         List<Nominee> nominees = IntStream.range(0, plan.voters())
-                .mapToObj(voter -> new Nominee(IdealSignatures.key(voter), weights.applyAsInt(voter), String.valueOf(voter)))
+                .mapToObj(voter ->
+                        new Nominee(IdealSignatures.key(voter), weights.applyAsInt(voter), String.valueOf(voter)))
                 .toList();
         epoch = Epoch.named(null, 0, seed, WeightRule.STAKE, nominees, hasher);
         voters = epoch.voterSet();

@@ -21,17 +21,18 @@ final class VotersNetwork {
     private final List<List<SimulatedVoter>> voters = new ArrayList<>();
     private final int[] sent;
 
-    VotersNetwork(Timeline time, int size, RoughStart start, long seed) {
+    VotersNetwork(Timeline time, int size, UnstableNetwork start, long seed) {
         this.time = time;
         this.sent = new int[size];
         this.timelyNanos = start.timelyNanos();
         long slowestNanos = start.slowestNanos(seed);
-        unstable = NetworkConditions.calm(seed, new Latency.Uniform(Math.min(Timeline.MILLI, slowestNanos), slowestNanos))
+        unstable = NetworkConditions.calm(
+                        seed, new Latency.Uniform(Math.min(Timeline.MILLI, slowestNanos), slowestNanos))
                 .withLoss(start.loss(seed))
                 .withDuplication(0.02);
-        fast = NetworkConditions.calm(seed, new Latency.Uniform(Timeline.MILLI, RoughStart.FAST_NANOS));
+        fast = NetworkConditions.calm(seed, new Latency.Uniform(Timeline.MILLI, UnstableNetwork.FAST_NANOS));
         timely = fast.withLoss(0.02);
-        cut = unstable.with(RoughStart.sides(seed));
+        cut = unstable.with(UnstableNetwork.sides(seed));
         cutOff = start.cut(seed);
     }
 
@@ -56,12 +57,12 @@ final class VotersNetwork {
         if (isTimely()) {
             return timely;
         }
-        return cutOff.holds(time.nowNanos()) ? cut : unstable;
+        return cutOff.contains(time.nowNanos()) ? cut : unstable;
     }
 
     /** Sends a datagram, which may be lost or duplicated. */
-    void send(Seat sender, int to, Consumer<SimulatedVoter> arrival) {
-        NetworkConditions conditions = sender.isLiar() ? fast : now();
+    void send(VoterEndpoint sender, int to, Consumer<SimulatedVoter> arrival) {
+        NetworkConditions conditions = sender.isByzantine() ? fast : now();
         int from = sender.voter();
         long bits = conditions.luck(from, sent[from]++);
         if (conditions.loses(bits, from, to)) {
@@ -69,7 +70,7 @@ final class VotersNetwork {
         }
         Runnable arrives = () -> {
             for (SimulatedVoter voter : voters.get(to)) {
-                if (voter.endpoint().hears(sender)) {
+                if (voter.endpoint().receivesFrom(sender)) {
                     arrival.accept(voter);
                 }
             }

@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
  * @param breaks the rules that honest voters break; empty unless the run tests the checker
  */
 public record VotingPlan(
-        int voters, List<Liars> groups, RoughStart network, double crashes, Set<BrokenRule> breaks, long seed) {
+        int voters, List<Liars> groups, UnstableNetwork network, double crashes, Set<BrokenRule> breaks, long seed) {
     /** The default share of voters that crash. */
-    public static final double CRASHES_USUAL = 0.5;
+    public static final double CRASHES_DEFAULT = 0.5;
 
     /** The minimum time before the network is timely for voters to crash and restart. */
     public static final long CRASHING_NANOS = 3 * Timeline.SECOND;
@@ -44,14 +44,14 @@ public record VotingPlan(
     /** Returns a plan in which all Byzantine voters behave alike, and the seed determines the rest. */
     public static VotingPlan of(int voters, int liars, Lies lies, long seed) {
         List<Liars> groups = List.of(new Liars(lies, liars, TimeSpan.ALWAYS));
-        return new VotingPlan(voters, groups, RoughStart.USUAL, CRASHES_USUAL, Set.of(), seed);
+        return new VotingPlan(voters, groups, UnstableNetwork.DEFAULT, CRASHES_DEFAULT, Set.of(), seed);
     }
 
     /**
      * Returns the most harmful behaviour: silence if the Byzantine voters can block a quorum, otherwise equivocation.
      */
     public static Lies worst(int voters, int liars) {
-        return isPromised(voters, liars) ? Lies.EQUIVOCATE : Lies.SILENT;
+        return isGuaranteed(voters, liars) ? Lies.EQUIVOCATE : Lies.SILENT;
     }
 
     /** Returns a copy with another seed. */
@@ -82,7 +82,7 @@ public record VotingPlan(
         }
         if (timelyNanos > cut.fromNanos()) {
             List<Integer> side = IntStream.range(0, voters)
-                    .filter(RoughStart.sides(seed)::near)
+                    .filter(UnstableNetwork.sides(seed)::near)
                     .boxed()
                     .toList();
             faults.add(new DecisionsFault.Partition(
@@ -118,11 +118,11 @@ public record VotingPlan(
     }
 
     /** Returns whether safety and liveness are guaranteed: fewer than a third of the voters are Byzantine. */
-    public boolean isPromised() {
-        return isPromised(voters, liars());
+    public boolean isGuaranteed() {
+        return isGuaranteed(voters, liars());
     }
 
-    private static boolean isPromised(int voters, int liars) {
+    private static boolean isGuaranteed(int voters, int liars) {
         return 3 * liars < voters;
     }
 }

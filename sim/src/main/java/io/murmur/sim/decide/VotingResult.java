@@ -24,7 +24,7 @@ public record VotingResult(
 
     @Override
     public boolean isPassed() {
-        return violations.isEmpty() && (isDecided() || !plan.isPromised());
+        return violations.isEmpty() && (isDecided() || !plan.isGuaranteed());
     }
 
     @Override
@@ -32,7 +32,7 @@ public record VotingResult(
         String happened = violations.isEmpty()
                 ? "%,d of %,d honest voters decided".formatted(deciders, plan.honest())
                 : violations.getFirst();
-        return plan.isPromised()
+        return plan.isGuaranteed()
                 ? happened
                 : "%,d of %,d voters lie, which is not less than a third: nobody can promise a decision; %s"
                         .formatted(plan.liars(), plan.voters(), happened);

@@ -20,8 +20,8 @@ public final class VotingRun {
     private final VotingPlan plan;
     private final Timeline time = new Timeline();
     private final VotersNetwork network;
-    private final Surroundings context;
-    private final VotingChecks checks;
+    private final VotingContext context;
+    private final AgreementChecker checks;
     private final SplittableRandom random;
 
     /**
@@ -37,8 +37,8 @@ public final class VotingRun {
         this.network = new VotersNetwork(time, plan.voters(), plan.network(), plan.seed());
         VotedQuestion question = new VotedQuestion(plan, weights, hasher);
         IdealSignatures signatures = new IdealSignatures(hasher);
-        this.context = new Surroundings(plan, question, signatures, network, time);
-        this.checks = new VotingChecks(question, signatures, hasher);
+        this.context = new VotingContext(plan, question, signatures, network, time);
+        this.checks = new AgreementChecker(question, signatures, hasher);
         this.random = new SplittableRandom(plan.seed());
         this.conflictRate = random.nextBoolean() ? CONFLICT_RATE : 0;
     }
@@ -56,12 +56,12 @@ public final class VotingRun {
     VotingResult play() {
         long startNanos = System.nanoTime();
         for (int number = 0; number < plan.honest(); number++) {
-            add(List.of(honest(Seat.honest(number))));
+            add(List.of(honest(VoterEndpoint.honest(number))));
         }
         int number = plan.honest();
         for (Liars group : plan.groups()) {
             for (int i = 0; i < group.count(); i++) {
-                add(liar(number++, group));
+                add(byzantine(number++, group));
             }
         }
         time.run(() -> checks.isOver(plan.honest()), plan.network().timelyNanos() + TIMELY_FOR_NANOS);
@@ -82,47 +82,48 @@ public final class VotingRun {
         voter.forEach(SimulatedVoter::plan);
     }
 
-    private SimulatedVoter honest(Seat endpoint) {
-        return voter(endpoint, new SimulatedVoter.Voice() {
+    private SimulatedVoter honest(VoterEndpoint endpoint) {
+        return voter(endpoint, new SimulatedVoter.Behaviour() {
             @Override
-            public void say(Signed message) {
-                checks.said(message);
+            public void broadcast(Signed message) {
+                checks.onSent(message);
                 List<Signed> outgoing = List.of(message);
                 for (int other = 0; other < network.size(); other++) {
                     if (other != endpoint.voter()) {
-                        network.send(endpoint, other, voter -> voter.hear(endpoint, outgoing));
+                        network.send(endpoint, other, voter -> voter.receive(endpoint, outgoing));
                     }
                 }
             }
 
             @Override
-            public void decided(Decision decision) {
-                checks.decided(endpoint.voter(), decision);
+            public void onDecision(Decision decision) {
+                checks.onDecision(endpoint.voter(), decision);
             }
         });
     }
 
     /** Creates a Byzantine voter's instances: two if it equivocates, and none if it is always silent. */
-    private List<SimulatedVoter> liar(int number, Liars group) {
-        Seat endpoint = Seat.liar(number);
+    private List<SimulatedVoter> byzantine(int number, Liars group) {
+        VoterEndpoint endpoint = VoterEndpoint.byzantine(number);
         return switch (group.lies()) {
             case EQUIVOCATE ->
                 IntStream.range(0, 2)
-                        .mapToObj(half -> Seat.twin(number, half))
-                        .map(twin -> voter(twin, new TwinVoice(twin, conflictRate, known, context, random.split())))
+                        .mapToObj(half -> VoterEndpoint.twin(number, half))
+                        .map(twin -> voter(twin, new TwinBehaviour(twin, conflictRate, known, context, random.split())))
                         .toList();
-            case SILENT -> group.when().equals(TimeSpan.ALWAYS) ? List.of() : liar(endpoint, group, (_, _) -> List.of());
-            case HIDE -> liar(endpoint, group, new Deceit.Hiding(number, random.nextLong()));
-            case FORGE -> liar(endpoint, group, new Deceit.Forging(number, context, random.split()));
-            case REPLAY -> liar(endpoint, group, new Deceit.Replaying(random.split()));
+            case SILENT ->
+                group.when().equals(TimeSpan.ALWAYS) ? List.of() : byzantine(endpoint, group, (_, _) -> List.of());
+            case HIDE -> byzantine(endpoint, group, new Tampering.Hiding(number, random.nextLong()));
+            case FORGE -> byzantine(endpoint, group, new Tampering.Forging(number, context, random.split()));
+            case REPLAY -> byzantine(endpoint, group, new Tampering.Replaying(random.split()));
         };
     }
 
-    private List<SimulatedVoter> liar(Seat endpoint, Liars group, Deceit tampering) {
-        return List.of(voter(endpoint, new LiarVoice(endpoint, group, tampering, context)));
+    private List<SimulatedVoter> byzantine(VoterEndpoint endpoint, Liars group, Tampering tampering) {
+        return List.of(voter(endpoint, new ByzantineBehaviour(endpoint, group, tampering, context)));
     }
 
-    private SimulatedVoter voter(Seat endpoint, SimulatedVoter.Voice behaviour) {
+    private SimulatedVoter voter(VoterEndpoint endpoint, SimulatedVoter.Behaviour behaviour) {
         return new SimulatedVoter(endpoint, context, behaviour, random.split());
     }
 }

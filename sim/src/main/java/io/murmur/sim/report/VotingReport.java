@@ -34,7 +34,8 @@ public final class VotingReport {
     public void print(PrintWriter out) {
         out.printf(
                 "The agreement on one block: %,d voters, %s. Signatures are ideal: a hash instead of Ed25519.%n",
-                plan.voters(), plan.liars() == 0 ? "all honest" : "%,d Byzantine (%s)".formatted(plan.liars(), lies(plan)));
+                plan.voters(),
+                plan.liars() == 0 ? "all honest" : "%,d Byzantine (%s)".formatted(plan.liars(), lies(plan)));
         if (!plan.breaks().isEmpty()) {
             out.printf("broken       rules of honest voters: %s%n", String.join(", ", breaks(plan)));
         }

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param results at least one, all of the same mode
  * @param scenario the scenario's name or file; null if there is none
  */
-public record VotingReportJson(List<? extends RunResult> results, @Nullable String scenario) {
+public record VotingReportJson(
+        List<? extends RunResult> results, @Nullable String scenario) {
     private static final ObjectMapper MAPPER = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     /** Writes the object of a single run, or an object that lists all runs. */
@@ -31,7 +32,8 @@ public record VotingReportJson(List<? extends RunResult> results, @Nullable Stri
     }
 
     private static ObjectNode summary(List<ObjectNode> runs) {
-        long decided = runs.stream().filter(run -> run.path("decided").asBoolean()).count();
+        long decided =
+                runs.stream().filter(run -> run.path("decided").asBoolean()).count();
         ObjectNode node = MAPPER.createObjectNode();
         node.put("decided", decided == runs.size()).put("runsThatDecided", decided);
         return node.set("runs", MAPPER.createArrayNode().addAll(runs));
@@ -55,7 +57,8 @@ public record VotingReportJson(List<? extends RunResult> results, @Nullable Stri
     private static ObjectNode agreementFields(VotingResult result) {
         ObjectNode node = MAPPER.createObjectNode();
         node.put("decided", result.isDecided()).put("why", result.why());
-        node.put("promised", result.plan().isPromised()).put("agents", result.plan().voters());
+        node.put("promised", result.plan().isGuaranteed())
+                .put("agents", result.plan().voters());
         node.put("byzantine", result.plan().liars()).put("lies", VotingReport.lies(result.plan()));
         return node.put("seed", result.plan().seed());
     }
@@ -63,7 +66,8 @@ public record VotingReportJson(List<? extends RunResult> results, @Nullable Stri
     private static ObjectNode decisionsFields(DecisionsResult result) {
         ObjectNode node = MAPPER.createObjectNode();
         node.put("decided", result.isPassed()).put("why", result.why()).put("promised", true);
-        node.put("agents", result.plan().voters()).put("observers", result.plan().observers());
+        node.put("agents", result.plan().voters())
+                .put("observers", result.plan().observers());
         node.put("byzantine", 0).put("lies", "").put("seed", result.plan().seed());
         node.putPOJO("troubles", DecisionsReport.troubles(result));
         node.put("questions", result.questions()).put("refused", result.refused());

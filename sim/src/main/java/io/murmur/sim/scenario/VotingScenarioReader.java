@@ -4,8 +4,8 @@ import io.murmur.hierarchical.voting.agreement.VoterSet;
 import io.murmur.sim.decide.BrokenRule;
 import io.murmur.sim.decide.Liars;
 import io.murmur.sim.decide.Lies;
-import io.murmur.sim.decide.RoughStart;
 import io.murmur.sim.decide.TimeSpan;
+import io.murmur.sim.decide.UnstableNetwork;
 import io.murmur.sim.decide.VotingPlan;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -62,9 +62,9 @@ public final class VotingScenarioReader {
             List<Liars> liars = root.sections("liars").stream()
                     .map(section -> liars(section, voters))
                     .toList();
-            RoughStart network = network(root.section("network"));
+            UnstableNetwork network = network(root.section("network"));
             boolean canCrash = network.timelyNanos() >= VotingPlan.CRASHING_NANOS;
-            double crashes = root.number("crashes", canCrash ? VotingPlan.CRASHES_USUAL : 0, 1);
+            double crashes = root.number("crashes", canCrash ? VotingPlan.CRASHES_DEFAULT : 0, 1);
             Set<BrokenRule> breaks = EnumSet.noneOf(BrokenRule.class);
             root.words("breaks", words(BrokenRule.values()))
                     .forEach(word -> breaks.add(BrokenRule.valueOf(constant(word))));
@@ -108,9 +108,9 @@ public final class VotingScenarioReader {
         return count;
     }
 
-    private static RoughStart network(Section section) {
-        RoughStart usual = RoughStart.USUAL;
-        RoughStart network = new RoughStart(
+    private static UnstableNetwork network(Section section) {
+        UnstableNetwork usual = UnstableNetwork.DEFAULT;
+        UnstableNetwork network = new UnstableNetwork(
                 section.has("loss") ? (Double) section.share("loss") : usual.loss(),
                 section.has("latency") ? (Long) section.nanos("latency", 0, SLOWEST) : usual.slowestNanos(),
                 section.has("cut") ? cut(section.section("cut")) : usual.cut(),

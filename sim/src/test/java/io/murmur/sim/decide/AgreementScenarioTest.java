@@ -67,7 +67,7 @@ class AgreementScenarioTest {
 
     @Test
     void honestVotersOnATimelyNetworkDecideInOneRound() {
-        RoughStart timely = new RoughStart(null, null, null, 0);
+        UnstableNetwork timely = new UnstableNetwork(null, null, null, 0);
         for (int seed = 0; seed < 20; seed++) {
             VotingResult result = VotingRun.of(new VotingPlan(7, List.of(), timely, 0, Set.of(), seed));
             assertDecided(result);

@@ -35,7 +35,7 @@ class ForkScenarioTest {
 
     @Test
     void locksPreventASecondDecision() {
-        VotingChecks checks = play(Set.of());
+        AgreementChecker checks = play(Set.of());
         assertEquals(List.of(), checks.violations());
         assertEquals(1, checks.deciders());
     }
@@ -46,7 +46,7 @@ class ForkScenarioTest {
         assertTrue(violations.contains("voter 1 decides another block than voter 0"), violations::toString);
     }
 
-    private static VotingChecks play(Set<BrokenRule> breaks) {
+    private static AgreementChecker play(Set<BrokenRule> breaks) {
         Script script = LongStream.iterate(1, seed -> seed + 1)
                 .mapToObj(seed -> new Script(breaks, seed))
                 .filter(each -> each.proposer(0) == 0 && each.proposer(1) >= HONEST)
@@ -65,39 +65,39 @@ class ForkScenarioTest {
         private final IdealSignatures signatures = new IdealSignatures(hasher);
         private final List<Signed> sent = new ArrayList<>();
         private final VotedQuestion question;
-        private final VotingChecks checks;
+        private final AgreementChecker checks;
         private final List<SimulatedVoter> honest;
 
         Script(Set<BrokenRule> breaks, long seed) {
-            RoughStart timely = new RoughStart(null, null, null, 0);
+            UnstableNetwork timely = new UnstableNetwork(null, null, null, 0);
             VotingPlan plan = new VotingPlan(VOTERS, List.of(), timely, 0, breaks, seed);
             question = new VotedQuestion(plan, _ -> 1, hasher);
-            checks = new VotingChecks(question, signatures, hasher);
+            checks = new AgreementChecker(question, signatures, hasher);
             VotersNetwork network = new VotersNetwork(time, VOTERS, timely, seed);
-            Surroundings context = new Surroundings(plan, question, signatures, network, time);
+            VotingContext context = new VotingContext(plan, question, signatures, network, time);
             // the same seed for all, so that their clocks agree
             honest = IntStream.range(0, HONEST)
-                    .mapToObj(voter ->
-                            new SimulatedVoter(Seat.honest(voter), context, recorder(voter), new SplittableRandom(seed)))
+                    .mapToObj(voter -> new SimulatedVoter(
+                            VoterEndpoint.honest(voter), context, recorder(voter), new SplittableRandom(seed)))
                     .toList();
         }
 
-        private SimulatedVoter.Voice recorder(int voter) {
-            return new SimulatedVoter.Voice() {
+        private SimulatedVoter.Behaviour recorder(int voter) {
+            return new SimulatedVoter.Behaviour() {
                 @Override
-                public void say(Signed message) {
-                    checks.said(message);
+                public void broadcast(Signed message) {
+                    checks.onSent(message);
                     sent.add(message);
                 }
 
                 @Override
-                public boolean asks() {
+                public boolean sendsRequests() {
                     return false;
                 }
 
                 @Override
-                public void decided(Decision decision) {
-                    checks.decided(voter, decision);
+                public void onDecision(Decision decision) {
+                    checks.onDecision(voter, decision);
                 }
             };
         }
@@ -142,7 +142,7 @@ class ForkScenarioTest {
         }
 
         private static void deliver(List<SimulatedVoter> to, List<Signed> messages) {
-            to.forEach(voter -> voter.hear(Seat.liar(HONEST), messages));
+            to.forEach(voter -> voter.receive(VoterEndpoint.byzantine(HONEST), messages));
         }
 
         private List<Signed> honestVotes(Phase phase, int round) {

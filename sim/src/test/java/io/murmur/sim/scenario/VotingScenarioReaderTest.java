@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.sim.decide.BrokenRule;
 import io.murmur.sim.decide.Liars;
 import io.murmur.sim.decide.Lies;
-import io.murmur.sim.decide.RoughStart;
 import io.murmur.sim.decide.TimeSpan;
+import io.murmur.sim.decide.UnstableNetwork;
 import io.murmur.sim.decide.VotingPlan;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +37,7 @@ class VotingScenarioReaderTest {
                         List.of(
                                 new Liars(Lies.EQUIVOCATE, 2, TimeSpan.ALWAYS),
                                 new Liars(Lies.SILENT, 2, new TimeSpan(2 * SECOND, 8 * SECOND))),
-                        new RoughStart(0.2, 2 * SECOND / 5, new TimeSpan(3 * SECOND / 2, 5 * SECOND), 60 * SECOND),
+                        new UnstableNetwork(0.2, 2 * SECOND / 5, new TimeSpan(3 * SECOND / 2, 5 * SECOND), 60 * SECOND),
                         0.25,
                         Set.of(BrokenRule.FORGETS_LOCK, BrokenRule.LOW_QUORUM),
                         7),

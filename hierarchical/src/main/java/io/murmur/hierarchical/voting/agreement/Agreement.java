@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * rules out two decisions.
  *
  * <p>Liveness needs Byzantine voters to have less than a third of the weight, and eventual delivery, which the host
- * provides through {@link Exchange}.
+ * provides through {@link Retransmission}.
  */
 public final class Agreement {
     /** The highest round. With growing timeouts it takes decades to reach. */
@@ -78,11 +78,11 @@ public final class Agreement {
             valid.prevotes().forEach(round.votes(Phase.PREVOTE)::add);
         }
         for (Signed message : state.signed()) {
-            host.send(message);
+            host.broadcast(message);
             count(message);
         }
         if (state.step() == Step.PROPOSE) {
-            host.schedule(settings.nanos(Step.PROPOSE, state.round()), Step.PROPOSE, state.round());
+            host.scheduleTimeout(settings.timeoutNanos(Step.PROPOSE, state.round()), Step.PROPOSE, state.round());
         }
         applyRules();
     }
@@ -102,7 +102,7 @@ public final class Agreement {
 
     /** Resends the messages that this voter signed in the current round. */
     public void resend() {
-        state.signed().forEach(host::send);
+        state.signed().forEach(host::broadcast);
     }
 
     /** Retries a failed write. */
@@ -112,7 +112,7 @@ public final class Agreement {
     }
 
     /** Handles a timeout. Ignores it if the voter has left that step or round. */
-    public void expire(Step step, int round) {
+    public void onTimeout(Step step, int round) {
         if (decision != null || round != state.round()) {
             return;
         }
@@ -136,7 +136,7 @@ public final class Agreement {
     }
 
     /** Returns a known message that proves an equivocation together with this one, or null. */
-    public @Nullable Signed contradicted(Signed message) {
+    public @Nullable Signed conflicting(Signed message) {
         Round round = rounds.get(message.round());
         return round == null
                 ? null
@@ -150,7 +150,7 @@ public final class Agreement {
      * Returns whether there is no lock, no valid block, and no message of the current or a later round. A voter with
      * nothing to propose may then suspend its timeouts until a message arrives.
      */
-    public boolean isQuiet() {
+    public boolean isIdle() {
         Round round = rounds.get(state.round());
         return decision == null
                 && unsaved == null
@@ -158,12 +158,12 @@ public final class Agreement {
                 && state.valid() == null
                 && !state.isLocked()
                 && Arrays.stream(latestRounds).allMatch(latest -> latest <= state.round())
-                && (round == null || round.isSilent());
+                && (round == null || round.isEmpty());
     }
 
     /** Restarts the propose timeout after a suspension. */
-    public void wake() {
-        host.schedule(settings.nanos(Step.PROPOSE, state.round()), Step.PROPOSE, state.round());
+    public void resume() {
+        host.scheduleTimeout(settings.timeoutNanos(Step.PROPOSE, state.round()), Step.PROPOSE, state.round());
     }
 
     /** Returns the state that must survive a restart. */
@@ -232,7 +232,9 @@ public final class Agreement {
         while (decision == null && changed) {
             changed = decide()
                     || skipRound()
-                    || (unsaved == null ? propose() || prevote() || lockAndPrecommit() || precommitNil() : save(unsaved));
+                    || (unsaved == null
+                            ? propose() || prevote() || lockAndPrecommit() || precommitNil()
+                            : save(unsaved));
         }
         if (decision == null) {
             scheduleTimeouts();
@@ -247,7 +249,7 @@ public final class Agreement {
             if (quorum != null && proposal != null) {
                 decision = new Decision(
                         proposal, List.copyOf(round.votes(Phase.PRECOMMIT).votes(quorum)));
-                host.decided(decision);
+                host.onDecision(decision);
                 return true;
             }
         }
@@ -295,7 +297,7 @@ public final class Agreement {
         state = state.in(round, Step.PROPOSE);
         unsaved = null;
         rounds.headMap(round - ROUNDS_KEPT).values().removeIf(old -> !old.hasValidBlock());
-        host.schedule(settings.nanos(Step.PROPOSE, round), Step.PROPOSE, round);
+        host.scheduleTimeout(settings.timeoutNanos(Step.PROPOSE, round), Step.PROPOSE, round);
     }
 
     /** As the round's proposer: proposes the valid block, or else a new one. */
@@ -310,7 +312,8 @@ public final class Agreement {
         if (block == null) {
             return false;
         }
-        return signAndSend(state, new Proposal(state.height(), state.round(), self, state.validRound(), block, Bytes.NONE));
+        return signAndSend(
+                state, new Proposal(state.height(), state.round(), self, state.validRound(), block, Bytes.NONE));
     }
 
     /** On the round's proposal: prevotes for it, or nil. */
@@ -322,8 +325,8 @@ public final class Agreement {
             return vote(state, Phase.PREVOTE, BlockChoice.NIL);
         }
         for (Proposal proposal : currentRound().proposals()) {
-            Judgement judgement = judge(proposal);
-            if (judgement != Judgement.UNDECIDED) {
+            Judgement judgement = evaluate(proposal);
+            if (judgement != Judgement.PENDING) {
                 return vote(
                         state, Phase.PREVOTE, judgement == Judgement.ACCEPTED ? proposal.choice() : BlockChoice.NIL);
             }
@@ -331,22 +334,22 @@ public final class Agreement {
         return false;
     }
 
-    private Judgement judge(Proposal proposal) {
+    private Judgement evaluate(Proposal proposal) {
         boolean isLockedOnIt =
                 state.isLocked() && state.locked().equals(proposal.block().hash());
         if (proposal.validRound() >= 0) {
             Round valid = rounds.get(proposal.validRound());
             if (valid == null || !valid.hasQuorumFor(proposal.block().hash())) {
-                return Judgement.UNDECIDED;
+                return Judgement.PENDING;
             }
             return isLockedOnIt || state.lockedRound() <= proposal.validRound()
                     ? Judgement.ACCEPTED
-                    : Judgement.REFUSED;
+                    : Judgement.REJECTED;
         }
         if (state.isLocked()) {
-            return isLockedOnIt ? Judgement.ACCEPTED : Judgement.REFUSED;
+            return isLockedOnIt ? Judgement.ACCEPTED : Judgement.REJECTED;
         }
-        return proposal.voter() == self ? Judgement.ACCEPTED : host.judge(proposal.block());
+        return proposal.voter() == self ? Judgement.ACCEPTED : host.evaluate(proposal.block());
     }
 
     /** On a quorum of prevotes for a block: makes it the valid block, and in the prevote step locks and precommits. */
@@ -361,7 +364,10 @@ public final class Agreement {
         }
         boolean locks = state.step() == Step.PREVOTE;
         VoterState next = state.withValid(
-                new ValidBlock(proposal, List.copyOf(currentRound().votes(Phase.PREVOTE).votes(quorum))), locks);
+                new ValidBlock(
+                        proposal,
+                        List.copyOf(currentRound().votes(Phase.PREVOTE).votes(quorum))),
+                locks);
         if (locks) {
             return vote(next, Phase.PRECOMMIT, new BlockChoice(quorum.block(), -1));
         }
@@ -381,13 +387,15 @@ public final class Agreement {
     /** On a quorum of votes for anything: starts that step's timeout, once per round. */
     private void scheduleTimeouts() {
         Round currentRound = currentRound();
-        if (state.step() == Step.PREVOTE && !currentRound.hasPrevoteTimeout && isQuorumPast(currentRound.votes(Phase.PREVOTE))) {
+        if (state.step() == Step.PREVOTE
+                && !currentRound.hasPrevoteTimeout
+                && isQuorumPast(currentRound.votes(Phase.PREVOTE))) {
             currentRound.hasPrevoteTimeout = true;
-            host.schedule(settings.nanos(Step.PREVOTE, state.round()), Step.PREVOTE, state.round());
+            host.scheduleTimeout(settings.timeoutNanos(Step.PREVOTE, state.round()), Step.PREVOTE, state.round());
         }
         if (!currentRound.hasPrecommitTimeout && isQuorumPast(currentRound.votes(Phase.PRECOMMIT))) {
             currentRound.hasPrecommitTimeout = true;
-            host.schedule(settings.nanos(Step.PRECOMMIT, state.round()), Step.PRECOMMIT, state.round());
+            host.scheduleTimeout(settings.timeoutNanos(Step.PRECOMMIT, state.round()), Step.PRECOMMIT, state.round());
         }
     }
 
@@ -448,7 +456,7 @@ public final class Agreement {
      * be waiting for its vote, and a slow disk will have completed the write by then.
      */
     private boolean save(Unsaved signed) {
-        if (!host.keep(signed.next())) {
+        if (!host.persist(signed.next())) {
             unsaved = signed;
             if (!isRetryScheduled) {
                 isRetryScheduled = true;
@@ -458,7 +466,7 @@ public final class Agreement {
         }
         unsaved = null;
         state = signed.next();
-        host.send(signed.message());
+        host.broadcast(signed.message());
         count(signed.message());
         return true;
     }

@@ -16,7 +16,7 @@ public interface AgreementHost {
     boolean isWellFormed(Block block);
 
     /** Evaluates a well-formed block against this voter's current knowledge when it is first proposed. */
-    Judgement judge(Block block);
+    Judgement evaluate(Block block);
 
     /** Signs a message with this voter's key. */
     Bytes sign(Signed message);
@@ -26,17 +26,17 @@ public interface AgreementHost {
      *
      * @return whether it is durable. If not, the voter withholds the message that it has just signed
      */
-    boolean keep(VoterState state);
+    boolean persist(VoterState state);
 
     /** Sends a message to all other voters. */
-    void send(Signed message);
+    void broadcast(Signed message);
 
-    /** Schedules a call of {@link Agreement#expire}. */
-    void schedule(long delayNanos, Step step, int round);
+    /** Schedules a call of {@link Agreement#onTimeout}. */
+    void scheduleTimeout(long delayNanos, Step step, int round);
 
     /** Schedules a call of {@link Agreement#retry}. */
     void scheduleRetry(long delayNanos);
 
     /** Reports the decision. */
-    void decided(Decision decision);
+    void onDecision(Decision decision);
 }

@@ -61,7 +61,7 @@ final class Round {
     }
 
     /** Returns whether no message has arrived. */
-    boolean isSilent() {
+    boolean isEmpty() {
         return proposals.isEmpty()
                 && !hasInvalidProposal
                 && prevotes.heard().isEmpty()

@@ -4,7 +4,7 @@
  * <p>It is safe while Byzantine voters have less than a third of the weight. Start with
  * {@link io.murmur.hierarchical.voting.agreement.Agreement}, then read its
  * {@link io.murmur.hierarchical.voting.agreement.AgreementHost} and the persistent
- * {@link io.murmur.hierarchical.voting.agreement.VoterState}. {@link io.murmur.hierarchical.voting.agreement.Exchange}
+ * {@link io.murmur.hierarchical.voting.agreement.VoterState}. {@link io.murmur.hierarchical.voting.agreement.Retransmission}
  * recovers lost messages.
  */
 @NullMarked

@@ -86,7 +86,7 @@ public final class Chain {
     }
 
     /** Switches to the voters of another epoch. */
-    public void begin(Epoch next) {
+    public void startEpoch(Epoch next) {
         epoch = next;
         voters = next.voterSet();
         voterIds = ids(next, hasher);
@@ -253,7 +253,9 @@ public final class Chain {
         List.copyOf(certificates.subMap(from, true, to, true).values())
                 .forEach(certificate -> results.remove(certificate.block(), changes));
         closed.remove(from, to, changes);
-        certificates.values().forEach(rest -> closed.add(rest.block(), changes)); // a remaining block may close the same question
+        certificates
+                .values()
+                .forEach(rest -> closed.add(rest.block(), changes)); // a remaining block may close the same question
         return true;
     }
 
@@ -332,7 +334,7 @@ public final class Chain {
             return true;
         }
         return origin.millis() >= first.millis()
-                && (position.height() == 0 || origin.millis() > position.millis() + settings.clockMillis());
+                && (position.height() == 0 || origin.millis() > position.millis() + settings.clockSkewMillis());
     }
 
     private boolean isAnchored(QuestionOrigin origin) {

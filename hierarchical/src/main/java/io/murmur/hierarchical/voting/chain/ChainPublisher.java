@@ -79,17 +79,19 @@ public final class ChainPublisher {
                         Scope.SWARM,
                         DecisionNames.key(identity, name),
                         local.tools().hasher());
-        return published != null && !published.isTombstone() && Bytes.of(published.value()).equals(value);
+        return published != null
+                && !published.isTombstone()
+                && Bytes.of(published.value()).equals(value);
     }
 
     /** Returns the value that is scheduled under a name; {@link Bytes#NONE} if there is none. */
-    public Bytes awaited(String name) {
+    public Bytes pending(String name) {
         Waiting planned = waiting.get(name);
         return planned == null ? Bytes.NONE : planned.value();
     }
 
     /** Cancels a publication, because the state contains a valid entry of this name. */
-    public void learnt(String name) {
+    public void onPublished(String name) {
         waiting.remove(name);
     }
 

@@ -40,7 +40,7 @@ public sealed interface DecisionEvent extends Event.Extended {
      *
      * @param voter that voter's agent id
      */
-    record Contradicted(Evidence.Lie lie, long voter) implements DecisionEvent {}
+    record Contradicted(Evidence.Lie kind, long voter) implements DecisionEvent {}
 
     /** The agent rejected a message, which had no effect. */
     record Refused(long from, Reason reason) implements DecisionEvent {}
@@ -52,6 +52,6 @@ public sealed interface DecisionEvent extends Event.Extended {
         /** The signature does not match the voter that the message names. */
         FORGED,
         /** The message names a voter outside the voter set. */
-        STRANGER
+        UNKNOWN_VOTER
     }
 }

@@ -7,14 +7,19 @@ import io.murmur.hierarchical.voting.agreement.Block;
  * The timing and retention of voting. All agents of a swarm need the same {@code blocksKept}.
  *
  * @param agreement the consensus timeouts
- * @param askNanos the interval between retransmission requests during an agreement
- * @param lookNanos the interval between requests for missing ballots while a question is open
- * @param clockMillis the maximum difference between a block's time and the voter's clock
+ * @param retransmitNanos the interval between retransmission requests during an agreement
+ * @param ballotPollNanos the interval between requests for missing ballots while a question is open
+ * @param clockSkewMillis the maximum difference between a block's time and the voter's clock
  * @param blocksKept the number of recent blocks whose certificates stay in the state
  * @param closedMax the number of ids of closed questions that an agent retains
  */
 public record DecisionSettings(
-        AgreementSettings agreement, long askNanos, long lookNanos, long clockMillis, int blocksKept, int closedMax) {
+        AgreementSettings agreement,
+        long retransmitNanos,
+        long ballotPollNanos,
+        long clockSkewMillis,
+        int blocksKept,
+        int closedMax) {
 
     /** The settings for a local network. */
     public static final DecisionSettings LOCAL =
@@ -32,6 +37,6 @@ public record DecisionSettings(
 
     /** Returns a copy with other retention limits, so that a simulation reaches them sooner. */
     public DecisionSettings withRetention(int blocks, int closed) {
-        return new DecisionSettings(agreement, askNanos, lookNanos, clockMillis, blocks, closed);
+        return new DecisionSettings(agreement, retransmitNanos, ballotPollNanos, clockSkewMillis, blocks, closed);
     }
 }

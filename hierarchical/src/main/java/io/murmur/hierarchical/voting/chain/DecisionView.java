@@ -77,7 +77,8 @@ public record DecisionView(
         return EpochTrail.to(number, epochs);
     }
 
-    public static DecisionView of(Epochs epochs, Chain chain, Questions questions, EvidencePool evidencePool, int self) {
+    public static DecisionView of(
+            Epochs epochs, Chain chain, Questions questions, EvidencePool evidencePool, int self) {
         List<Poll> open = new ArrayList<>();
         for (OpenQuestion question : questions.shown()) {
             open.add(poll(question, chain.voters(), self));

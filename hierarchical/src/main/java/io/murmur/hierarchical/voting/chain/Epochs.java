@@ -50,7 +50,8 @@ public final class Epochs {
                 Bytes certificate = from.sized(CERTIFICATE_BYTES_MAX);
                 if (signedEpoch != null && from.isWhole()) {
                     started.put(
-                            signedEpoch.epoch().number(), new BegunEpoch(signedEpoch, Certificate.read(certificate, hasher)));
+                            signedEpoch.epoch().number(),
+                            new BegunEpoch(signedEpoch, Certificate.read(certificate, hasher)));
                 }
             }
         });
@@ -94,7 +95,9 @@ public final class Epochs {
     public Map<String, Bytes> learn(SignedEpoch signedEpoch) {
         Epoch epoch = signedEpoch.epoch();
         SignedEpoch before = known.get(epoch.hash());
-        if (before == null ? known.size() - started.size() >= WAITING_MAX : before.isSigned() || !signedEpoch.isSigned()) {
+        if (before == null
+                ? known.size() - started.size() >= WAITING_MAX
+                : before.isSigned() || !signedEpoch.isSigned()) {
             return Collections.emptyMap();
         }
         known.put(epoch.hash(), signedEpoch);
@@ -110,7 +113,7 @@ public final class Epochs {
      * @param namedBy the certificate of the block that names it, or null
      * @return the records to persist
      */
-    public Map<String, Bytes> begin(SignedEpoch signedEpoch, @Nullable Certificate namedBy) {
+    public Map<String, Bytes> start(SignedEpoch signedEpoch, @Nullable Certificate namedBy) {
         Epoch epoch = signedEpoch.epoch();
         started.put(epoch.number(), new BegunEpoch(signedEpoch, namedBy));
         Bytes certificate = namedBy == null ? Bytes.NONE : namedBy.encode();

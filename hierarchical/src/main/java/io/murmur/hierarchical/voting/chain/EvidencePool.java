@@ -48,7 +48,7 @@ public final class EvidencePool {
     }
 
     /** Returns whether a voter of an epoch has evidence against it that has not yet cost it its vote. */
-    public boolean isOpen(Bytes key, Epoch epoch) {
+    public boolean isPending(Bytes key, Epoch epoch) {
         int voter = epoch.voter(key);
         return voter >= 0 && against(epoch).get(voter);
     }

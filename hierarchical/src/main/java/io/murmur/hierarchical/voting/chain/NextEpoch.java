@@ -118,16 +118,16 @@ public final class NextEpoch {
     }
 
     /** Evaluates the report and the next epoch of a proposed block. */
-    public Judgement judge(Block block) {
+    public Judgement evaluate(Block block) {
         VoterReport report = block.report();
         if (block.nextEpoch().isZero()) {
-            return report.bars() ? Judgement.REFUSED : Judgement.ACCEPTED;
+            return report.bars() ? Judgement.REJECTED : Judgement.ACCEPTED;
         }
         if (epochs.mayFollow(block.nextEpoch())) {
-            return report.bars() ? Judgement.REFUSED : Judgement.ACCEPTED;
+            return report.bars() ? Judgement.REJECTED : Judgement.ACCEPTED;
         }
         // the evidence, revocation or signed epoch may still be in transit
-        return isProven(report) && after(block) != null ? Judgement.ACCEPTED : Judgement.UNDECIDED;
+        return isProven(report) && after(block) != null ? Judgement.ACCEPTED : Judgement.PENDING;
     }
 
     private boolean isProven(VoterReport report) {

@@ -55,7 +55,7 @@ public final class OpenLists {
     }
 
     /** Handles a list's entry. */
-    public void learnt(Entry entry) {
+    public void onEntry(Entry entry) {
         Bytes key = Bytes.of(entry.keyBytes());
         OpenList list = OpenList.read(Bytes.of(entry.value()));
         SignedEpoch of = list == null ? null : epochs.of(list.epoch());

@@ -194,16 +194,16 @@ public final class OpenQuestion {
     }
 
     /** Checks that every counted answer matches a received ballot, and that none is from an equivocating voter. */
-    public Judgement judge(QuestionResult result, VoterSet voters) {
+    public Judgement evaluate(QuestionResult result, VoterSet voters) {
         Judgement judgement = Judgement.ACCEPTED;
         for (int voter = 0; voter < voters.size(); voter++) {
             int answer = result.answer(voter);
             Ballot ballot = answer == 0 ? null : ballots.get(voter);
             if (ballot != null && (ballot.choice() != answer || contradictions.containsKey(voter))) {
-                return Judgement.REFUSED;
+                return Judgement.REJECTED;
             }
             if (answer != 0 && ballot == null) {
-                judgement = Judgement.UNDECIDED;
+                judgement = Judgement.PENDING;
             }
         }
         return judgement;

@@ -101,7 +101,7 @@ public final class Passports {
 
     private boolean learn(Passport passport) {
         Passport known = passports.get(passport.key());
-        boolean isNew = known == null ? hasRoom(passport) : BY_AGE.compare(passport, known) > 0;
+        boolean isNew = known == null ? hasCapacity(passport) : BY_AGE.compare(passport, known) > 0;
         // verify the signature last, because it is the expensive check
         if (!isNew || !signatures.isBy(authority, passport.subject(hasher), passport.signature())) {
             return false;
@@ -117,7 +117,7 @@ public final class Passports {
     }
 
     /** A passport with a vote may evict one without. */
-    private boolean hasRoom(Passport passport) {
+    private boolean hasCapacity(Passport passport) {
         return passports.size() < PASSPORTS_MAX
                 || (passport.votes() && passports.values().stream().anyMatch(other -> !other.votes()));
     }

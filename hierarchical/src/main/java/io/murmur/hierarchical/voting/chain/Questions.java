@@ -51,15 +51,15 @@ public final class Questions {
 
     /** Returns whether an author may ask another question. */
     public boolean mayAsk(long author, Set<Long> voters) {
-        return hasRoom(author, voters, 1);
+        return hasCapacity(author, voters, 1);
     }
 
     /** Returns whether another question received from an author can be opened. */
-    public boolean hasRoom(long author, Set<Long> voters) {
-        return hasRoom(author, voters, RESERVE);
+    public boolean hasCapacity(long author, Set<Long> voters) {
+        return hasCapacity(author, voters, RESERVE);
     }
 
-    private boolean hasRoom(long author, Set<Long> voters, int times) {
+    private boolean hasCapacity(long author, Set<Long> voters, int times) {
         int own = count(author);
         int ofVoters = voters.stream().mapToInt(this::count).sum();
         if (own >= times * OF_ONE_MAX) {
@@ -112,7 +112,7 @@ public final class Questions {
     }
 
     /** Returns every stored question, unfiltered. */
-    public List<OpenQuestion> held() {
+    public List<OpenQuestion> stored() {
         return List.copyOf(open.values());
     }
 

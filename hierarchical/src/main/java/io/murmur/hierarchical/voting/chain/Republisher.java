@@ -33,7 +33,7 @@ public final class Republisher {
     }
 
     /** Republishes the last blocks and all epochs: every voter that had them may have stopped before its turn. */
-    public void restarted(Chain chain) {
+    public void onRestart(Chain chain) {
         long from = Math.max(chain.recent(), chain.height() - AFTER_RESTART_MAX);
         chain.certificates().tailMap(from).values().forEach(this::publish);
         for (BegunEpoch started : epochs.started().values()) {
@@ -45,7 +45,7 @@ public final class Republisher {
     }
 
     /** Handles a deleted or invalid entry. New agents need every epoch, and the certificate that names it. */
-    public void deleted(String name) {
+    public void onDeleted(String name) {
         for (BegunEpoch started : epochs.started().values()) {
             Certificate namedBy = started.namedBy();
             if (name.equals(DecisionNames.epoch(started.founding().epoch()))) {
@@ -61,8 +61,8 @@ public final class Republisher {
      *
      * @param revocation the valid revocation in the entry, or null
      */
-    public void dropped(String name, @Nullable Revocation revocation, Chain chain) {
-        deleted(name);
+    public void onDropped(String name, @Nullable Revocation revocation, Chain chain) {
+        onDeleted(name);
         chain.certificates().tailMap(chain.recent()).values().stream()
                 .filter(certificate -> name.equals(DecisionNames.certificate(certificate.block())))
                 .forEach(this::publish);

@@ -41,7 +41,7 @@ public final class VoterDirectory {
      *
      * @return the agent's index in the voter set, or -1
      */
-    public int found(long id, Address address) {
+    public int update(long id, Address address) {
         for (int voter = 0; voter < ids.length; voter++) {
             if (ids[voter] == id) {
                 heard[voter] = address;
@@ -59,11 +59,11 @@ public final class VoterDirectory {
     }
 
     /** Records the address that a voter published in an entry. */
-    public void told(long id, Bytes address) {
+    public void onAddressEntry(long id, Bytes address) {
         RecordReader from = new RecordReader(address);
         Address read = new Address(from.u64(), from.u64(), from.u16());
         if (from.isWhole()) {
-            int _ = found(id, read);
+            int _ = update(id, read);
         }
     }
 

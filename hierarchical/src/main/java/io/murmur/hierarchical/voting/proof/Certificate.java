@@ -34,7 +34,7 @@ public record Certificate(Block block, int round, List<Vote> precommits) {
     }
 
     /** Returns whether a quorum of the epoch's voters signed the block. */
-    public boolean isOf(Epoch epoch, SignatureCheck signatures, Hasher hasher) {
+    public boolean isValidIn(Epoch epoch, SignatureCheck signatures, Hasher hasher) {
         return new CertificateCheck(signatures, hasher).refusal(this, epoch) == null;
     }
 

@@ -38,13 +38,13 @@ public record Evidence(Lie lie, int epoch, int voter, Bytes one, Bytes other) {
 
     /** Returns the evidence that two messages form; null if they do not conflict. */
     public static @Nullable Evidence of(Content one, Content other) {
-        Lie lie = lie(one, other);
+        Lie type = lie(one, other);
         Bytes first = DecisionCodec.write(one);
         Bytes second = DecisionCodec.write(other);
         boolean isFirst = Arrays.compareUnsigned(first.toArray(), second.toArray()) < 0;
-        return lie == null
+        return type == null
                 ? null
-                : new Evidence(lie, one.epoch(), voter(one), isFirst ? first : second, isFirst ? second : first);
+                : new Evidence(type, one.epoch(), voter(one), isFirst ? first : second, isFirst ? second : first);
     }
 
     private static int voter(Content content) {

@@ -26,7 +26,7 @@ final class BallotBox {
     private final OwnBallots ownBallots;
     private final Consumer<Ballot> broadcast;
     private final BiConsumer<Content, Content> onEquivocation;
-    private long taken;
+    private long received;
 
     /** Whether choices from an earlier epoch may still need a ballot in this one. */
     private boolean needsRecast;
@@ -61,12 +61,12 @@ final class BallotBox {
     }
 
     /** Returns the number of ballots accepted from other agents. */
-    long taken() {
-        return taken;
+    long received() {
+        return received;
     }
 
     /** Handles a new question, which this voter may have answered before a restart. */
-    void asked(OpenQuestion question) {
+    void onQuestion(OpenQuestion question) {
         Ballot before = ownBallots.of(question.id(), epoch.number(), self);
         if (before != null) {
             question.add(before);
@@ -81,7 +81,7 @@ final class BallotBox {
     }
 
     /** Casts the choices of an earlier epoch again, if needed. After a failed write, the next call retries. */
-    void repeat() {
+    void recast() {
         if (!needsRecast) {
             return;
         }
@@ -119,7 +119,7 @@ final class BallotBox {
 
     /** Persists ballots, then broadcasts them. Returns false if the write failed. */
     private boolean tryCast(List<Ballot> ballots) {
-        if (!ownBallots.keep(ballots)) {
+        if (!ownBallots.persist(ballots)) {
             return false;
         }
         for (Ballot ballot : ballots) {
@@ -134,7 +134,7 @@ final class BallotBox {
     }
 
     /** Handles a received ballot. Returns whether it is new and valid. */
-    boolean take(Ballot ballot, long sender) {
+    boolean onBallot(Ballot ballot, long sender) {
         OpenQuestion question = questions.get(ballot.question());
         if (question == null || question.knows(ballot)) {
             return false;
@@ -145,13 +145,13 @@ final class BallotBox {
         }
         Hash subject = Ballot.subject(
                 epoch, ballot.question(), ballot.choice(), local.tools().hasher());
-        if (!signatures.isBy(ballot.voter(), subject, ballot.signature(), sender)) {
+        if (!signatures.verify(ballot.voter(), subject, ballot.signature(), sender)) {
             return false;
         }
-        taken++;
+        received++;
         if (ballot.voter() == self && ownBallots.choice(ballot.question()) == 0) {
             // signed before this agent was restored from a backup; later epochs must repeat the choice
-            boolean _ = ownBallots.keep(List.of(ballot));
+            boolean _ = ownBallots.persist(List.of(ballot));
         }
         Ballot before = question.add(ballot);
         if (before != null) {

@@ -4,11 +4,11 @@ import io.murmur.hierarchical.voting.agreement.Agreement;
 import io.murmur.hierarchical.voting.agreement.AgreementHost;
 import io.murmur.hierarchical.voting.agreement.Block;
 import io.murmur.hierarchical.voting.agreement.Decision;
-import io.murmur.hierarchical.voting.agreement.Exchange;
 import io.murmur.hierarchical.voting.agreement.Judgement;
 import io.murmur.hierarchical.voting.agreement.Missing;
 import io.murmur.hierarchical.voting.agreement.QuestionOutcome;
 import io.murmur.hierarchical.voting.agreement.QuestionResult;
+import io.murmur.hierarchical.voting.agreement.Retransmission;
 import io.murmur.hierarchical.voting.agreement.Signed;
 import io.murmur.hierarchical.voting.agreement.Step;
 import io.murmur.hierarchical.voting.agreement.VoterState;
@@ -43,16 +43,16 @@ public final class OpenBlock implements AgreementHost {
 
     private final Chain chain;
     private final Questions questions;
-    private final Surroundings context;
+    private final Context context;
     private final Agreement agreement;
-    private final Exchange exchange;
+    private final Retransmission retransmission;
 
     /** The services that the agreement needs from the agent. */
-    interface Surroundings {
+    interface Context {
         /** Returns the agent's wall-clock time. */
         long nowMillis();
 
-        long clockMillis();
+        long clockSkewMillis();
 
         /** Returns whether a block is needed even without results. */
         boolean isUrgent(long millis);
@@ -61,7 +61,7 @@ public final class OpenBlock implements AgreementHost {
         NextEpoch.Plan plan(long millis);
 
         /** Evaluates the report and the next epoch of a proposed block. */
-        Judgement judge(Block block);
+        Judgement evaluate(Block block);
 
         Hasher hasher();
 
@@ -70,29 +70,24 @@ public final class OpenBlock implements AgreementHost {
 
         Bytes sign(Hash subject);
 
-        boolean keep(Map<String, Bytes> changes);
+        boolean persist(Map<String, Bytes> changes);
 
         /** Sends a message to all other voters. */
-        void send(Content content);
+        void broadcast(Content content);
 
-        void schedule(long delayNanos, Step step, int round);
+        void scheduleTimeout(long delayNanos, Step step, int round);
 
         void scheduleRetry(long delayNanos);
     }
 
     /** {@code state} is the state last persisted at this height. */
     OpenBlock(
-            Chain chain,
-            Questions questions,
-            int self,
-            VoterState state,
-            DecisionSettings settings,
-            Surroundings context) {
+            Chain chain, Questions questions, int self, VoterState state, DecisionSettings settings, Context context) {
         this.chain = chain;
         this.questions = questions;
         this.context = context;
         this.agreement = new Agreement(chain.voters(), self, chain.epoch().seed(), state, settings.agreement(), this);
-        this.exchange = new Exchange(agreement, self);
+        this.retransmission = new Retransmission(agreement, self);
     }
 
     long height() {
@@ -104,12 +99,12 @@ public final class OpenBlock implements AgreementHost {
     }
 
     /** Returns the next retransmission request. */
-    Missing ask() {
-        return exchange.ask();
+    Missing nextRequest() {
+        return retransmission.nextRequest();
     }
 
-    List<Signed> answer(Missing missing) {
-        return exchange.answer(missing);
+    List<Signed> respond(Missing missing) {
+        return retransmission.respond(missing);
     }
 
     /** Returns the results of the ripe questions of some authors, oldest first. */
@@ -159,38 +154,38 @@ public final class OpenBlock implements AgreementHost {
     }
 
     @Override
-    public Judgement judge(Block block) {
-        long latestMillis = context.nowMillis() + context.clockMillis();
+    public Judgement evaluate(Block block) {
+        long latestMillis = context.nowMillis() + context.clockSkewMillis();
         // after a block from fast clocks, the chain's time stands still until the clocks catch up
-        if (block.millis() < context.nowMillis() - context.clockMillis()
+        if (block.millis() < context.nowMillis() - context.clockSkewMillis()
                 || block.millis() > Math.max(latestMillis, chain.millis())) {
-            return Judgement.REFUSED;
+            return Judgement.REJECTED;
         }
         if (block.report().proposer() != agreement.proposer(agreement.state().round())) {
-            return Judgement.REFUSED;
+            return Judgement.REJECTED;
         }
-        Judgement judgement = context.judge(block);
+        Judgement judgement = context.evaluate(block);
         for (QuestionResult result : block.results()) {
-            Judgement one = judge(result, Math.min(block.millis(), latestMillis));
+            Judgement one = evaluate(result, Math.min(block.millis(), latestMillis));
             judgement = judgement.and(one);
         }
         return judgement;
     }
 
-    private Judgement judge(QuestionResult result, long millis) {
+    private Judgement evaluate(QuestionResult result, long millis) {
         OpenQuestion question = questions.get(result.question());
         if (question == null || !questions.isUndecided(question)) {
-            return chain.isClosed(result.question()) ? Judgement.REFUSED : Judgement.UNDECIDED;
+            return chain.isClosed(result.question()) ? Judgement.REJECTED : Judgement.PENDING;
         }
         if (result.outcome() == QuestionOutcome.CANCELLED) {
-            return question.isCancelled() ? Judgement.ACCEPTED : Judgement.UNDECIDED;
+            return question.isCancelled() ? Judgement.ACCEPTED : Judgement.PENDING;
         }
         boolean isEarly = result.outcome() == QuestionOutcome.NO_QUORUM && millis < question.endMillis();
         boolean hasQuorumHere = result.outcome() == QuestionOutcome.NO_QUORUM
                 && question.count(chain.voters()).outcome() == QuestionOutcome.DECIDED;
         // the next proposer must learn of the equivocation, or it counts that voter's ballot again
-        question.against(result).forEach(ballot -> context.send(new Content.OfBallot(ballot)));
-        return isEarly || hasQuorumHere ? Judgement.REFUSED : question.judge(result, chain.voters());
+        question.against(result).forEach(ballot -> context.broadcast(new Content.OfBallot(ballot)));
+        return isEarly || hasQuorumHere ? Judgement.REJECTED : question.evaluate(result, chain.voters());
     }
 
     @Override
@@ -199,18 +194,18 @@ public final class OpenBlock implements AgreementHost {
     }
 
     @Override
-    public boolean keep(VoterState state) {
-        return context.keep(Collections.singletonMap(STATE, VoterStateCodec.write(state)));
+    public boolean persist(VoterState state) {
+        return context.persist(Collections.singletonMap(STATE, VoterStateCodec.write(state)));
     }
 
     @Override
-    public void send(Signed message) {
-        context.send(new Content.OfAgreement(chain.epoch().number(), message));
+    public void broadcast(Signed message) {
+        context.broadcast(new Content.OfAgreement(chain.epoch().number(), message));
     }
 
     @Override
-    public void schedule(long delayNanos, Step step, int round) {
-        context.schedule(delayNanos, step, round);
+    public void scheduleTimeout(long delayNanos, Step step, int round) {
+        context.scheduleTimeout(delayNanos, step, round);
     }
 
     @Override
@@ -219,7 +214,7 @@ public final class OpenBlock implements AgreementHost {
     }
 
     @Override
-    public void decided(Decision decision) {
+    public void onDecision(Decision decision) {
         // the voter polls for the decision after each input
     }
 }

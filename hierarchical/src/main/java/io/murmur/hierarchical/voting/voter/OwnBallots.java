@@ -64,7 +64,7 @@ public final class OwnBallots {
     }
 
     /** Persists ballots atomically. Returns whether they are durable; if not, none may be sent. */
-    boolean keep(List<Ballot> ballots) {
+    boolean persist(List<Ballot> ballots) {
         Map<String, Bytes> changes = new TreeMap<>();
         for (Ballot ballot : ballots) {
             Bytes bytes = new RecordWriter()

@@ -39,7 +39,7 @@ import java.util.function.Predicate;
  * An agent's role as a voter for one epoch. It casts and collects ballots in a {@link BallotBox}, runs an agreement for
  * each height, and requests lost messages from other voters.
  */
-public final class Voter implements OpenBlock.Surroundings {
+public final class Voter implements OpenBlock.Context {
     /** The maximum number of ballots in a response, chosen to fit a datagram. */
     private static final int RESPONSE_BALLOTS_MAX = 9;
 
@@ -58,14 +58,14 @@ public final class Voter implements OpenBlock.Surroundings {
     private final boolean hasVote;
     private final Predicate<Evidence> onEvidence;
     private final Consumer<Certificate> onDecided;
-    private final Memory shared;
+    private final Shared shared;
     private final Hash identity;
     private final VoterDirectory directory;
     private final Outbox outbox;
     private final RecentVoters recent;
     private final VoterBlocks blocks;
     private boolean isSilent;
-    private boolean isOver;
+    private boolean isStopped;
     private boolean isDirty = true;
     private boolean isTicking;
     private long polledNanos;
@@ -87,7 +87,7 @@ public final class Voter implements OpenBlock.Surroundings {
             Chain chain,
             Questions questions,
             int self,
-            Memory shared,
+            Shared shared,
             Predicate<Evidence> onEvidence,
             Consumer<Certificate> onDecided) {
         this.local = local;
@@ -101,9 +101,9 @@ public final class Voter implements OpenBlock.Surroundings {
                 chain.epoch(),
                 questions,
                 self,
-                shared.answers(),
-                ballot -> send(new Content.OfBallot(ballot)),
-                this::accuse);
+                shared.ownBallots(),
+                ballot -> broadcast(new Content.OfBallot(ballot)),
+                this::onEquivocation);
         this.store = store;
         this.chain = chain;
         this.questions = questions;
@@ -120,7 +120,7 @@ public final class Voter implements OpenBlock.Surroundings {
     }
 
     /** The collaborators that outlive an epoch. */
-    public record Memory(OwnBallots answers, ChainPublisher publisher, NextEpoch nextEpoch) {}
+    public record Shared(OwnBallots ownBallots, ChainPublisher publisher, NextEpoch nextEpoch) {}
 
     /** Resumes the persisted agreement. A voter with unreadable state may have signed anything, so it stays silent. */
     public void restore(Map<String, Bytes> records) {
@@ -128,7 +128,7 @@ public final class Voter implements OpenBlock.Surroundings {
         VoterState state = bytes == null ? null : VoterStateCodec.read(bytes, hasher());
         isSilent = bytes != null && state == null;
         if (state != null && state.height() == chain.height()) {
-            OpenBlock _ = blocks.begin(state);
+            OpenBlock _ = blocks.start(state);
         }
     }
 
@@ -147,21 +147,21 @@ public final class Voter implements OpenBlock.Surroundings {
     }
 
     /** Stops this voter at the end of its epoch. */
-    public void end() {
-        isOver = true;
-        blocks.end();
+    public void stop() {
+        isStopped = true;
+        blocks.stop();
     }
 
     /** Returns the number of ballots accepted from other agents. */
     public long ballots() {
-        return box.taken();
+        return box.received();
     }
 
     // --- questions and ballots -------------------------------------------------------------------------------------
 
     /** Handles a new question, which this voter may have answered before a restart. */
-    public void asked(OpenQuestion question) {
-        box.asked(question);
+    public void onQuestion(OpenQuestion question) {
+        box.onQuestion(question);
     }
 
     /** Evaluates pending proposals again after questions or ballots have changed. */
@@ -182,7 +182,7 @@ public final class Voter implements OpenBlock.Surroundings {
     // --- messages --------------------------------------------------------------------------------------------------
 
     public void receive(Content content, long sender, Reply reply) {
-        int voter = directory.found(sender, reply.to());
+        int voter = directory.update(sender, reply.to());
         if (voter >= 0) {
             recent.heard(voter);
         }
@@ -191,15 +191,15 @@ public final class Voter implements OpenBlock.Surroundings {
         }
         switch (content) {
             case Content.OfBallot(var ballot) -> {
-                if (box.take(ballot, sender)) {
+                if (box.onBallot(ballot, sender)) {
                     reevaluate();
                 }
             }
-            case Content.OfAgreement(var _, var signed) -> take(signed, sender);
+            case Content.OfAgreement(var _, var signed) -> onConsensusMessage(signed, sender);
             case Content.OfMissing(var _, var missing) -> {
                 OpenBlock block = blocks.at(missing.height());
                 if (block != null) {
-                    block.answer(missing).forEach(signed -> say(reply, agreed(signed)));
+                    block.respond(missing).forEach(signed -> respond(reply, wrap(signed)));
                 }
             }
             case Content.OfMissingBallots(var missing) -> {
@@ -207,22 +207,22 @@ public final class Voter implements OpenBlock.Surroundings {
                 if (question != null) {
                     question.missing(missing.voters()).stream()
                             .limit(RESPONSE_BALLOTS_MAX)
-                            .forEach(ballot -> say(reply, new Content.OfBallot(ballot)));
+                            .forEach(ballot -> respond(reply, new Content.OfBallot(ballot)));
                 }
             }
         }
     }
 
-    private Content agreed(Signed signed) {
+    private Content wrap(Signed signed) {
         return new Content.OfAgreement(chain.epoch().number(), signed);
     }
 
-    private static void say(Reply reply, Content content) {
+    private static void respond(Reply reply, Content content) {
         reply.say(new Message.Extension(DecisionCodec.write(content)));
     }
 
-    private void take(Signed signed, long sender) {
-        if (isSilent || isOver || signed.height() != chain.height()) {
+    private void onConsensusMessage(Signed signed, long sender) {
+        if (isSilent || isStopped || signed.height() != chain.height()) {
             return; // a voter that is behind receives the certificate as an entry
         }
         if (blocks.isOver(signed.round())) {
@@ -231,12 +231,12 @@ public final class Voter implements OpenBlock.Surroundings {
         OpenBlock open = blocks.open();
         boolean isKnown = open != null && open.agreement().knows(signed);
         if (!isKnown
-                && signatures.isBy(
+                && signatures.verify(
                         signed.voter(), signed.subject(chain.epoch().hash(), hasher()), signed.signature(), sender)) {
-            OpenBlock block = open == null ? blocks.begin(chain.height()) : open;
-            Signed other = block.agreement().contradicted(signed);
+            OpenBlock block = open == null ? blocks.start(chain.height()) : open;
+            Signed other = block.agreement().conflicting(signed);
             if (other != null) {
-                accuse(agreed(other), agreed(signed));
+                onEquivocation(wrap(other), wrap(signed));
             }
             block.agreement().receive(signed);
             isDirty = true;
@@ -244,7 +244,7 @@ public final class Voter implements OpenBlock.Surroundings {
     }
 
     /** Publishes evidence from two conflicting messages of one voter. */
-    private void accuse(Content one, Content other) {
+    private void onEquivocation(Content one, Content other) {
         Evidence evidence = Evidence.of(one, other);
         if (evidence != null && onEvidence.test(evidence)) {
             int voters = chain.voters().size();
@@ -262,29 +262,29 @@ public final class Voter implements OpenBlock.Surroundings {
         }
         isDirty = false;
         if (hasVote && !isSilent) {
-            box.repeat();
+            box.recast();
         }
-        while (isDecided()) {
+        while (tryDecide()) {
             // a sole voter decides immediately
         }
         OpenBlock open = blocks.open();
-        if (open != null && open.agreement().isQuiet() && !hasResults()) {
-            blocks.rest();
+        if (open != null && open.agreement().isIdle() && !hasResults()) {
+            blocks.suspend();
         }
         if (!isTicking && isBusy()) {
             isTicking = true;
-            long delay = blocks.open() == null ? untilNextEnd() : settings.askNanos();
+            long delay = blocks.open() == null ? untilNextEnd() : settings.retransmitNanos();
             local.schedule(delay, timer());
         }
         outbox.flush(directory);
     }
 
-    private boolean isDecided() {
-        if (isOver) {
+    private boolean tryDecide() {
+        if (isStopped) {
             return false;
         }
         if (blocks.open() == null && !isSilent && hasResults()) {
-            OpenBlock _ = blocks.begin(chain.height());
+            OpenBlock _ = blocks.start(chain.height());
             isDirty = true;
         }
         OpenBlock block = blocks.open();
@@ -309,7 +309,7 @@ public final class Voter implements OpenBlock.Surroundings {
     }
 
     /** Handles a committed block by moving to the next height. */
-    public void closed() {
+    public void onCommit() {
         recent.decided();
         blocks.decided(chain.height());
         isDirty = true;
@@ -321,15 +321,15 @@ public final class Voter implements OpenBlock.Surroundings {
     }
 
     /** Handles an address entry, whose writer may not be a voter. */
-    public void isAt(long agent, Bytes address) {
-        directory.told(agent, address);
+    public void onAddressEntry(long agent, Bytes address) {
+        directory.onAddressEntry(agent, address);
     }
 
     // --- time ------------------------------------------------------------------------------------------------------
 
     /** Returns whether an agreement or a question is open. If not, the voter sets no timer. */
     public boolean isBusy() {
-        return !isOver && (blocks.open() != null || !questions.all().isEmpty());
+        return !isStopped && (blocks.open() != null || !questions.all().isEmpty());
     }
 
     /** Returns the nanoseconds until the next deadline of a question, or the next poll for missing ballots. */
@@ -340,7 +340,7 @@ public final class Voter implements OpenBlock.Surroundings {
                 .filter(end -> end > nowMillis)
                 .min()
                 .orElse(Long.MAX_VALUE);
-        return Math.clamp(endMillis - nowMillis, 1, settings.lookNanos() / 1_000_000) * 1_000_000;
+        return Math.clamp(endMillis - nowMillis, 1, settings.ballotPollNanos() / 1_000_000) * 1_000_000;
     }
 
     private long timer() {
@@ -366,12 +366,12 @@ public final class Voter implements OpenBlock.Surroundings {
         if (step == null) {
             open.agreement().retry();
         } else {
-            open.agreement().expire(step, timer.round());
+            open.agreement().onTimeout(step, timer.round());
         }
     }
 
     @Override
-    public void schedule(long delayNanos, Step step, int round) {
+    public void scheduleTimeout(long delayNanos, Step step, int round) {
         blocks.reached(round, chain.height());
         local.schedule(delayNanos, new AgreementTimer(chain.height(), round, step).token());
     }
@@ -384,17 +384,17 @@ public final class Voter implements OpenBlock.Surroundings {
     private void tick() {
         OpenBlock open = blocks.open();
         if (open != null) {
-            ask(new Content.OfMissing(chain.epoch().number(), open.ask()));
+            request(new Content.OfMissing(chain.epoch().number(), open.nextRequest()));
         }
-        if (open != null && local.nowNanos() - resentNanos >= settings.lookNanos() && !hasResults()) {
+        if (open != null && local.nowNanos() - resentNanos >= settings.ballotPollNanos() && !hasResults()) {
             // voters that missed these votes have no reason to join, and without them the round never ends
             resentNanos = local.nowNanos();
             open.agreement().resend();
         }
-        if (open != null || local.nowNanos() - polledNanos >= settings.lookNanos()) {
+        if (open != null || local.nowNanos() - polledNanos >= settings.ballotPollNanos()) {
             polledNanos = local.nowNanos();
             for (OpenQuestion question : questions.next(POLLED_QUESTIONS_MAX)) {
-                ask(new Content.OfMissingBallots(
+                request(new Content.OfMissingBallots(
                         new MissingBallots(chain.epoch().number(), question.id(), question.voters())));
             }
         }
@@ -408,8 +408,8 @@ public final class Voter implements OpenBlock.Surroundings {
     }
 
     @Override
-    public long clockMillis() {
-        return settings.clockMillis();
+    public long clockSkewMillis() {
+        return settings.clockSkewMillis();
     }
 
     @Override
@@ -423,8 +423,8 @@ public final class Voter implements OpenBlock.Surroundings {
     }
 
     @Override
-    public Judgement judge(Block block) {
-        return shared.nextEpoch().judge(block);
+    public Judgement evaluate(Block block) {
+        return shared.nextEpoch().evaluate(block);
     }
 
     @Override
@@ -443,12 +443,12 @@ public final class Voter implements OpenBlock.Surroundings {
     }
 
     @Override
-    public boolean keep(Map<String, Bytes> changes) {
+    public boolean persist(Map<String, Bytes> changes) {
         return store.keep(changes);
     }
 
     @Override
-    public void send(Content content) {
+    public void broadcast(Content content) {
         for (int voter = 0; voter < directory.size(); voter++) {
             if (voter != self) {
                 outbox.add(voter, content);
@@ -457,7 +457,7 @@ public final class Voter implements OpenBlock.Surroundings {
     }
 
     /** Sends a request to a random other voter. */
-    private void ask(Content content) {
+    private void request(Content content) {
         int others = directory.size() - 1;
         if (others > 0) {
             outbox.add((self + 1 + local.random().nextInt(others)) % (others + 1), content);

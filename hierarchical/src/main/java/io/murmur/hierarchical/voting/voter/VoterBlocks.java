@@ -56,18 +56,18 @@ final class VoterBlocks {
     }
 
     /** Starts the agreement for a height, or resumes the suspended one. */
-    OpenBlock begin(long height) {
+    OpenBlock start(long height) {
         OpenBlock block = suspended;
         if (block == null) {
-            return begin(VoterState.at(height));
+            return start(VoterState.at(height));
         }
         enter(block);
-        block.agreement().wake();
+        block.agreement().resume();
         return block;
     }
 
     /** Starts an agreement from the given state. */
-    OpenBlock begin(VoterState state) {
+    OpenBlock start(VoterState state) {
         OpenBlock block = factory.apply(state);
         enter(block);
         block.agreement().start();
@@ -94,7 +94,7 @@ final class VoterBlocks {
     }
 
     /** Suspends the open agreement. */
-    void rest() {
+    void suspend() {
         suspended = open;
         open = null;
     }
@@ -108,7 +108,7 @@ final class VoterBlocks {
         suspended = null;
     }
 
-    void end() {
+    void stop() {
         open = null;
     }
 }

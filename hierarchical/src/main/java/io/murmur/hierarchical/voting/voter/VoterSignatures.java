@@ -26,9 +26,9 @@ final class VoterSignatures {
      *
      * @param sender the agent that delivered the message
      */
-    boolean isBy(int voter, Hash subject, Bytes signature, long sender) {
+    boolean verify(int voter, Hash subject, Bytes signature, long sender) {
         DecisionEvent.Reason reason = voter >= voters.size()
-                ? DecisionEvent.Reason.STRANGER
+                ? DecisionEvent.Reason.UNKNOWN_VOTER
                 : check.isBy(voters.get(voter).key(), subject, signature) ? null : DecisionEvent.Reason.FORGED;
         if (reason != null) {
             local.observe(new DecisionEvent.Refused(sender, reason));

@@ -33,7 +33,7 @@ class PassportsProperties {
     private final Hasher hasher = new Hasher();
 
     private Passports passports() {
-        return new Passports(AUTHORITY.publicKey(), TestKey::isBy, hasher);
+        return new Passports(AUTHORITY.publicKey(), TestKey::verify, hasher);
     }
 
     /** Returns a passport that is valid for ten days. */
@@ -142,7 +142,7 @@ class PassportsProperties {
         assertEquals(revocation, Revocation.read(revocation.encode()));
         assertEquals(revocation, Passports.revocation(published(revocation)));
         assertNull(Passports.revocation(published(passport(ADA, 1))));
-        assertTrue(revocation.isBy(AUTHORITY.publicKey(), TestKey::isBy, hasher));
+        assertTrue(revocation.isBy(AUTHORITY.publicKey(), TestKey::verify, hasher));
     }
 
     @Property(tries = 200)

@@ -24,7 +24,7 @@ class PassportTest {
     }
 
     private @Nullable Flaw validate(Passport of, long millis) {
-        return of.flaw(AUTHORITY.publicKey(), millis, TestKey::isBy, hasher);
+        return of.flaw(AUTHORITY.publicKey(), millis, TestKey::verify, hasher);
     }
 
     @Test

@@ -134,6 +134,8 @@ class ReweightingTest {
         assertTrue(after.voters().get(9).weight() < after.voters().get(0).weight());
         assertEquals(Standing.WHOLE, after.voters().get(0).standing().presence());
         assertNull(next(now, accusing(), DAY - 1, reports(TEN, set(9), set())), "not before a day is over");
-        assertNull(next(now, accusing(), DAY, reports(TEN, set(9), set()).subList(0, 6)), "the reporting proposers are not a quorum");
+        assertNull(
+                next(now, accusing(), DAY, reports(TEN, set(9), set()).subList(0, 6)),
+                "the reporting proposers are not a quorum");
     }
 }

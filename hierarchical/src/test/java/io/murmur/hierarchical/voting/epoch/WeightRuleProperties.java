@@ -52,7 +52,7 @@ class WeightRuleProperties {
         long total = sums.values().stream().mapToLong(Long::longValue).sum();
         double cap = sums.size() >= 7 ? 0.15 : sums.size() >= 4 ? 1 / 3.0 : 1;
         sums.forEach((principal, sum) ->
-                assertTrue(sum <= cap * total * 1.001, principal + " has " + sum + " of " + total + " beside " + sums));
+                assertTrue(sum <= cap * total * 1.001, principal + " has " + sum + " of " + total + ", sums: " + sums));
     }
 
     /** Any member can write such an epoch, and agents decode it. */

@@ -34,7 +34,7 @@ class CertificateCheckTest {
     private static final Question QUESTION = new Question("roll out v2?", Question.YES_OR_NO, 1_000);
 
     private final Hasher hasher = new Hasher();
-    private final CertificateCheck check = new CertificateCheck(TestKey::isBy, hasher);
+    private final CertificateCheck check = new CertificateCheck(TestKey::verify, hasher);
     private final List<TestKey> keys = IntStream.range(0, 7)
             .mapToObj(TestKey::new)
             .sorted((one, other) -> java.util.Arrays.compareUnsigned(
@@ -183,8 +183,8 @@ class CertificateCheckTest {
         assertEquals(
                 List.of(0, 0, 0, 1, 1, 1, 2, 2, 2, 3),
                 IntStream.rangeClosed(1, 10)
-                        .mapToObj(voters ->
-                                tolerated(IntStream.generate(() -> 1).limit(voters).toArray()))
+                        .mapToObj(voters -> tolerated(
+                                IntStream.generate(() -> 1).limit(voters).toArray()))
                         .toList());
         assertEquals(0, tolerated(4, 1, 1, 1, 1, 1, 1), "the heavy one is needed");
         assertEquals(1, tolerated(3, 2, 2, 2, 1), "any one, but not any two");

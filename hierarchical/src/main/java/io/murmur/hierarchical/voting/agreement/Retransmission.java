@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Recovers lost consensus messages. Tendermint assumes eventual delivery, which datagrams lack. So a voter periodically
  * sends a peer a summary of its messages, and receives the missing ones with their original signatures.
  */
-public final class Exchange {
+public final class Retransmission {
     /** The maximum number of messages in a response, chosen to fit a datagram. */
     private static final int RESPONSE_MAX = 9;
 
@@ -28,7 +28,7 @@ public final class Exchange {
     private int responses;
 
     /** Creates an instance for the voter with index {@code self}. */
-    public Exchange(Agreement agreement, int self) {
+    public Retransmission(Agreement agreement, int self) {
         this.agreement = agreement;
         this.self = self;
     }
@@ -41,7 +41,7 @@ public final class Exchange {
     private record Subject(int round, @Nullable Hash block) {}
 
     /** Returns the next request. Successive calls rotate through the subjects. */
-    public Missing ask() {
+    public Missing nextRequest() {
         List<Subject> subjects = subjects();
         Subject subject = subjects.get(requests++ % subjects.size());
         Round round = agreement.round(subject.round());
@@ -89,14 +89,15 @@ public final class Exchange {
     }
 
     /** Returns messages of this height that the requester lacks. */
-    public List<Signed> answer(Missing request) {
+    public List<Signed> respond(Missing request) {
         Decision decision = agreement.decision();
         if (decision != null) {
             return part(decision, responses++);
         }
         List<Signed> response = new ArrayList<>();
         if (request.round() < agreement.state().round()) {
-            response.addAll(agreement.state().signed()); // enough messages from later rounds make the requester skip ahead
+            response.addAll(
+                    agreement.state().signed()); // enough messages from later rounds make the requester skip ahead
         }
         Round round = agreement.round(request.round());
         if (round != null) {

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The voters decide although one of them is Byzantine, has a failing disk, or crashes. */
-class VoterTroublesTest {
+class VoterFaultsTest {
     private static final int ACCEPT = 1;
 
     /** Each honest voter counts a different ballot of the Byzantine one, so each rejects the others' proposals. */
@@ -30,7 +30,7 @@ class VoterTroublesTest {
         Hash question = swarm.ask(0, "roll out v2", 600);
         swarm.run(2);
         for (int voter = 0; voter < 3; voter++) {
-            swarm.tell(3, voter, new Content.OfBallot(swarm.ballot(3, question, 1 + voter)));
+            swarm.send(3, voter, new Content.OfBallot(swarm.ballot(3, question, 1 + voter)));
         }
         swarm.swarm().crash(3);
         for (int voter = 0; voter < 3; voter++) {
@@ -71,7 +71,7 @@ class VoterTroublesTest {
     void aForgedVoteStartsNoAgreement() {
         DecidingSwarm swarm = new DecidingSwarm(5, 4, 4);
         Vote forged = new Vote(0, 0, 1, Phase.PREVOTE, BlockChoice.NIL, Bytes.of(new byte[64]));
-        swarm.tell(4, 0, new Content.OfAgreement(0, forged));
+        swarm.send(4, 0, new Content.OfAgreement(0, forged));
         swarm.run(1);
         assertFalse(swarm.decisions(0).isBusy());
     }

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param cut when the network is partitioned
  * @param timelyNanos the GST
  */
-public record RoughStart(
+public record UnstableNetwork(
         @Nullable Double loss,
         @Nullable Long slowestNanos,
         @Nullable TimeSpan cut,
         long timelyNanos) {
     /** Faults drawn from the seed, for 10 s. */
-    public static final RoughStart USUAL = new RoughStart(null, null, null, 10 * Timeline.SECOND);
+    public static final UnstableNetwork DEFAULT = new UnstableNetwork(null, null, null, 10 * Timeline.SECOND);
 
     static final long FAST_NANOS = 5 * Timeline.MILLI;
 
@@ -33,7 +33,7 @@ public record RoughStart(
     private static final long ROUGHNESS = 2;
 
     /** Rejects a partition that lasts beyond the GST. */
-    public RoughStart {
+    public UnstableNetwork {
         if (cut != null && cut.toNanos() > timelyNanos) {
             throw new IllegalArgumentException("the cut must end before the network is timely");
         }

@@ -18,10 +18,11 @@ import java.util.SplittableRandom;
  * @param conflictRate the probability that a recipient gets a conflicting message
  * @param known the blocks that any twin has proposed
  */
-record TwinVoice(Seat endpoint, double conflictRate, List<Block> known, Surroundings context, SplittableRandom random)
-        implements SimulatedVoter.Voice {
+record TwinBehaviour(
+        VoterEndpoint endpoint, double conflictRate, List<Block> known, VotingContext context, SplittableRandom random)
+        implements SimulatedVoter.Behaviour {
     @Override
-    public void say(Signed message) {
+    public void broadcast(Signed message) {
         if (message instanceof Proposal proposal) {
             known.add(proposal.block());
         }
@@ -30,7 +31,7 @@ record TwinVoice(Seat endpoint, double conflictRate, List<Block> known, Surround
         for (int other = endpoint.half(); other < network.size(); other += 2) {
             if (other != endpoint.voter()) {
                 Signed outgoing = random.nextDouble() < conflictRate ? conflicting : message;
-                network.send(endpoint, other, voter -> voter.hear(endpoint, List.of(outgoing)));
+                network.send(endpoint, other, voter -> voter.receive(endpoint, List.of(outgoing)));
             }
         }
     }
@@ -42,7 +43,8 @@ record TwinVoice(Seat endpoint, double conflictRate, List<Block> known, Surround
                 long millis = proposal.block().millis() + random.nextInt(1_000);
                 Block block = random.nextBoolean() ? question.block(millis) : question.falseBlock(millis);
                 known.add(block);
-                Proposal other = new Proposal(proposal.height(), proposal.round(), endpoint.voter(), -1, block, Bytes.NONE);
+                Proposal other =
+                        new Proposal(proposal.height(), proposal.round(), endpoint.voter(), -1, block, Bytes.NONE);
                 yield other.signed(context.signatures().sign(other, question.epoch()));
             }
             case Vote vote -> {
@@ -61,7 +63,7 @@ record TwinVoice(Seat endpoint, double conflictRate, List<Block> known, Surround
     }
 
     @Override
-    public void decided(Decision decision) {
+    public void onDecision(Decision decision) {
         // the decisions of Byzantine voters are not checked
     }
 }

@@ -8,22 +8,22 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** How a Byzantine voter alters the messages that the protocol would have it send. */
-interface Deceit {
+interface Tampering {
     /** The maximum number of added messages: about as many as fit a datagram. */
     int MORE_MAX = 9;
 
     /** Returns the messages to send to another voter instead; empty to send nothing. */
-    List<Signed> told(int other, List<Signed> messages);
+    List<Signed> apply(int other, List<Signed> messages);
 
     /** Observes a received message. */
-    default void overhear(Signed message) {
+    default void observe(Signed message) {
         // only replay needs it
     }
 
     /** Sends a Byzantine voter's own messages to a random half of the voters, drawn again for each round. */
-    record Hiding(int voter, long seed) implements Deceit {
+    record Hiding(int voter, long seed) implements Tampering {
         @Override
-        public List<Signed> told(int other, List<Signed> messages) {
+        public List<Signed> apply(int other, List<Signed> messages) {
             return messages.stream()
                     .filter(message -> message.voter() != voter || SplitMix64.mix(seed, message.round(), other) < 0)
                     .toList();
@@ -31,9 +31,9 @@ interface Deceit {
     }
 
     /** Adds copies of a Byzantine voter's votes in the names of other voters, signed with its own key. */
-    record Forging(int voter, Surroundings context, SplittableRandom random) implements Deceit {
+    record Forging(int voter, VotingContext context, SplittableRandom random) implements Tampering {
         @Override
-        public List<Signed> told(int other, List<Signed> messages) {
+        public List<Signed> apply(int other, List<Signed> messages) {
             List<Signed> outgoing = new ArrayList<>(messages);
             for (Signed message : messages) {
                 if (message instanceof Vote vote && vote.voter() == voter) {
@@ -49,7 +49,8 @@ interface Deceit {
 
         private Vote forged(Vote own, int name) {
             Vote vote = new Vote(own.height(), own.round(), name, own.phase(), own.choice(), own.signature());
-            return vote.signed(context.signatures().sign(vote, context.question().epoch(), voter));
+            return vote.signed(
+                    context.signatures().sign(vote, context.question().epoch(), voter));
         }
     }
 
@@ -58,7 +59,7 @@ interface Deceit {
      *
      * @param old a sample of the messages that it has received
      */
-    record Replaying(SplittableRandom random, List<Signed> old) implements Deceit {
+    record Replaying(SplittableRandom random, List<Signed> old) implements Tampering {
         private static final int KEPT_MAX = 1_000;
 
         Replaying(SplittableRandom random) {
@@ -66,7 +67,7 @@ interface Deceit {
         }
 
         @Override
-        public void overhear(Signed message) {
+        public void observe(Signed message) {
             if (old.size() < KEPT_MAX) {
                 old.add(message);
             } else {
@@ -75,7 +76,7 @@ interface Deceit {
         }
 
         @Override
-        public List<Signed> told(int other, List<Signed> messages) {
+        public List<Signed> apply(int other, List<Signed> messages) {
             List<Signed> outgoing = new ArrayList<>(messages);
             for (int i = 0; i < MORE_MAX && !old.isEmpty(); i++) {
                 outgoing.add(old.get(random.nextInt(old.size())));

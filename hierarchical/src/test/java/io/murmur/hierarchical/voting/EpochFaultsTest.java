@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Epochs change despite crashed and Byzantine voters, and all agents learn of the change, however late they join. */
-class EpochTroublesTest {
+class EpochFaultsTest {
     private static final int ACCEPT = 1;
     private static final int REJECT = 2;
 
@@ -46,10 +46,12 @@ class EpochTroublesTest {
     private static void bar(DecidingSwarm swarm, int byzantine, int voters) {
         Hash question = swarm.ask(0, "bar " + byzantine, 600);
         swarm.run(1);
-        swarm.tell(byzantine, 0, new Content.OfBallot(swarm.ballot(byzantine, question, ACCEPT)));
-        swarm.tell(byzantine, 0, new Content.OfBallot(swarm.ballot(byzantine, question, REJECT)));
+        swarm.send(byzantine, 0, new Content.OfBallot(swarm.ballot(byzantine, question, ACCEPT)));
+        swarm.send(byzantine, 0, new Content.OfBallot(swarm.ballot(byzantine, question, REJECT)));
         swarm.run(5);
-        IntStream.range(0, voters).filter(voter -> voter != byzantine).forEach(voter -> swarm.vote(voter, question, ACCEPT));
+        IntStream.range(0, voters)
+                .filter(voter -> voter != byzantine)
+                .forEach(voter -> swarm.vote(voter, question, ACCEPT));
         assertTrue(swarm.decide(question, 20));
         assertEquals(0, swarm.epoch().voters().get(swarm.voter(byzantine)).weight());
     }
@@ -178,7 +180,7 @@ class EpochTroublesTest {
         DecidingSwarm swarm = new DecidingSwarm(4, 4, 7);
         Vote vote = new Vote(0, 0, swarm.voter(3), Phase.PREVOTE, BlockChoice.NIL, Bytes.NONE);
         Vote signed = vote.signed(swarm.signature(3, vote.subject(swarm.epoch().hash(), new Hasher())));
-        IntStream.range(0, 3).forEach(voter -> swarm.tell(3, voter, new Content.OfAgreement(0, signed)));
+        IntStream.range(0, 3).forEach(voter -> swarm.send(3, voter, new Content.OfAgreement(0, signed)));
         assertTrue(swarm.swarm().until(() -> swarm.decisions(0).isBusy(), Swarm.SECOND));
         swarm.run(10);
         IntStream.range(0, 4)

@@ -1,5 +1,5 @@
 package io.murmur.sim.decide;
 
 /** The objects that all voters of a run share. */
-record Surroundings(
+record VotingContext(
         VotingPlan plan, VotedQuestion question, IdealSignatures signatures, VotersNetwork network, Timeline time) {}

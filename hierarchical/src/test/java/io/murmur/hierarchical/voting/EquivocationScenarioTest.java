@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** An equivocating voter is detected and barred, and the others continue. */
-class AccusationScenarioTest {
+class EquivocationScenarioTest {
     private static final int VOTERS = 7;
     private static final int BYZANTINE = 6;
     private static final int ACCEPT = 1;
@@ -53,7 +53,7 @@ class AccusationScenarioTest {
     private static void sendConflictingBallots(DecidingSwarm swarm, Hash question) {
         for (int voter = 0; voter < BYZANTINE; voter++) {
             int choice = voter % 2 == 0 ? ACCEPT : REJECT;
-            swarm.tell(BYZANTINE, voter, new Content.OfBallot(swarm.ballot(BYZANTINE, question, choice)));
+            swarm.send(BYZANTINE, voter, new Content.OfBallot(swarm.ballot(BYZANTINE, question, choice)));
         }
     }
 
@@ -83,9 +83,9 @@ class AccusationScenarioTest {
         for (long block = 1; block <= 2; block++) {
             BlockChoice choice = new BlockChoice(Hash.of(block, 0, 0, 0), -1);
             Vote vote = new Vote(0, 0, swarm.voter(BYZANTINE), Phase.PREVOTE, choice, Bytes.NONE);
-            Vote signed =
-                    vote.signed(swarm.signature(BYZANTINE, vote.subject(swarm.epoch().hash(), hasher)));
-            swarm.tell(BYZANTINE, 0, new Content.OfAgreement(0, signed));
+            Vote signed = vote.signed(
+                    swarm.signature(BYZANTINE, vote.subject(swarm.epoch().hash(), hasher)));
+            swarm.send(BYZANTINE, 0, new Content.OfAgreement(0, signed));
         }
         assertBarred(swarm);
     }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the safety invariants of the honest voters. */
-final class VotingChecks {
+final class AgreementChecker {
     private final VotedQuestion question;
     private final CertificateCheck verifier;
     private final Hasher hasher;
@@ -36,14 +36,14 @@ final class VotingChecks {
      */
     private record Turn(int voter, int round, @Nullable Phase phase) {}
 
-    VotingChecks(VotedQuestion question, IdealSignatures signatures, Hasher hasher) {
+    AgreementChecker(VotedQuestion question, IdealSignatures signatures, Hasher hasher) {
         this.question = question;
-        this.verifier = new CertificateCheck(signatures::isBy, hasher);
+        this.verifier = new CertificateCheck(signatures::verify, hasher);
         this.hasher = hasher;
     }
 
     /** Records a message that an honest voter sent. */
-    void said(Signed message) {
+    void onSent(Signed message) {
         Turn turn = new Turn(message.voter(), message.round(), message instanceof Vote vote ? vote.phase() : null);
         Signed before = signed.putIfAbsent(turn, message);
         if (before != null && !before.equals(message)) {
@@ -72,7 +72,7 @@ final class VotingChecks {
     }
 
     /** Records an honest voter's decision. A voter decides again after a crash. */
-    void decided(int voter, Decision decision) {
+    void onDecision(int voter, Decision decision) {
         Block block = decision.block();
         Hash before = decided.putIfAbsent(voter, block.hash());
         if (before != null && !before.equals(block.hash())) {
