@@ -46,14 +46,14 @@ final class LocalServices implements AutoCloseable {
     /** A registered service. */
     private static final class Registration {
         private final ServiceSpec spec;
-        private final boolean kept;
+        private final boolean persistent;
         private final CompletableFuture<@Nullable Outcome> published = new CompletableFuture<>();
         private @Nullable CheckResult health;
         private @Nullable Future<?> checks;
 
-        Registration(ServiceSpec spec, boolean kept) {
+        Registration(ServiceSpec spec, boolean persistent) {
             this.spec = spec;
-            this.kept = kept;
+            this.persistent = persistent;
         }
 
         private String entryName() {
@@ -119,8 +119,8 @@ final class LocalServices implements AutoCloseable {
     }
 
     /** Does not enforce the limit on services; the configuration validates its own. */
-    private Registration add(ServiceSpec service, boolean kept) {
-        Registration registration = new Registration(withAddress(service), kept);
+    private Registration add(ServiceSpec service, boolean persistent) {
+        Registration registration = new Registration(withAddress(service), persistent);
         Registration before = services.put(service.label(), registration);
         if (before != null) {
             before.cancelChecks();
@@ -236,7 +236,7 @@ final class LocalServices implements AutoCloseable {
                 node.self().name(),
                 node.self().zone(),
                 registration.spec,
-                registration.kept,
+                registration.persistent,
                 result,
                 0);
         return publisher
@@ -286,20 +286,20 @@ final class LocalServices implements AutoCloseable {
     /** Returns whether a service comes from the configuration file, and so cannot be changed through the API. */
     synchronized boolean isFromFile(String label) {
         Registration registration = services.get(label);
-        return registration != null && !registration.kept;
+        return registration != null && !registration.persistent;
     }
 
     /** Registers the configured services, and deregisters those that are no longer configured. */
     synchronized void applyConfig(List<ServiceSpec> configured) {
         List<String> labels = configured.stream().map(ServiceSpec::label).toList();
         for (Registration registration : List.copyOf(services.values())) {
-            if (!registration.kept && !labels.contains(registration.spec.label())) {
+            if (!registration.persistent && !labels.contains(registration.spec.label())) {
                 var _ = deregister(registration.spec.label());
             }
         }
         for (ServiceSpec service : configured) {
             Registration registration = services.get(service.label());
-            if (registration == null || registration.kept || !registration.spec.equals(withAddress(service))) {
+            if (registration == null || registration.persistent || !registration.spec.equals(withAddress(service))) {
                 var _ = add(service, false);
             }
         }

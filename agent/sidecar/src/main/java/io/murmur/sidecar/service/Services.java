@@ -36,7 +36,7 @@ public final class Services implements Feature {
 
     private final Node node;
     private final Catalogue catalogue;
-    private final Proximity nearness;
+    private final Proximity proximity;
     private final Publisher publisher;
     private final LocalServices local;
 
@@ -52,7 +52,7 @@ public final class Services implements Feature {
     public Services(Node node, Catalogue catalogue) {
         this.node = node;
         this.catalogue = catalogue;
-        this.nearness = new Proximity(node);
+        this.proximity = new Proximity(node);
         this.publisher = new Publisher(node);
         this.local = new LocalServices(node, publisher);
 
@@ -100,7 +100,7 @@ public final class Services implements Feature {
         found.removeIf(instance -> !isAlive(instance)
                 || !(instance.healthy() || includeUnhealthy)
                 || !Where.all(where, instance.spec().tags(), catalogue.tags(instance.owner())));
-        return nearness.ranks(found);
+        return proximity.ranks(found);
     }
 
     private boolean isAlive(Instance instance) {
@@ -141,9 +141,9 @@ public final class Services implements Feature {
      * @return the outcome of the write; null if the entry is already up to date
      */
     public CompletableFuture<@Nullable Outcome> register(ServiceSpec service) throws ServiceRefusal {
-        String refusal = CheckAllowlist.of(node.config().services().reach()).rejection(service.check());
-        if (refusal != null) {
-            throw new ServiceRefusal(Reason.REACH, refusal);
+        String rejection = CheckAllowlist.of(node.config().services().reach()).rejection(service.check());
+        if (rejection != null) {
+            throw new ServiceRefusal(Reason.REACH, rejection);
         }
         requireNotFromFile(service.label());
         return local.register(service);
@@ -237,9 +237,9 @@ public final class Services implements Feature {
      */
     private void restore(List<ServiceSpec> configured) {
         List<String> labels = configured.stream().map(ServiceSpec::label).toList();
-        CheckAllowlist reach = CheckAllowlist.of(node.config().services().reach());
+        CheckAllowlist allowlist = CheckAllowlist.of(node.config().services().reach());
         for (Instance last : localInstances()) {
-            if (last.persistent() && reach.rejection(last.spec().check()) == null && local.hasCapacity()) {
+            if (last.persistent() && allowlist.rejection(last.spec().check()) == null && local.hasCapacity()) {
                 local.restore(last);
             } else if (!labels.contains(last.spec().label())) {
                 var _ = publisher.withdraw(
