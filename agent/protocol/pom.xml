@@ -13,7 +13,7 @@
 
   <artifactId>murmur-protocol</artifactId>
   <name>Murmur :: protocol</name>
-  <description>Kernel 1: gossip, state, Merkle tree, membership, wire.</description>
+  <description>The gossip kernel: state, Merkle trie, wire format, gossip and membership.</description>
 
   <dependencies>
     <dependency>
@@ -51,7 +51,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The tests of the other kernel and of the hosts share this kernel's rules and fixtures. -->
+      <!-- Other modules' tests reuse this module's architecture rules and fixtures. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -87,7 +87,7 @@
           <groupId>com.tngtech.archunit</groupId>
           <artifactId>archunit-junit5</artifactId>
         </dependency>
-        <!-- The manual's pages about commands are made by what the hosts' tests share. -->
+        <!-- For the shared fixture that generates the manual's command reference. -->
         <dependency>
           <groupId>info.picocli</groupId>
           <artifactId>picocli</artifactId>

@@ -18,7 +18,7 @@ import io.murmur.protocol.testing.MainClasses;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks what the protocol may use, and in which direction its packages depend on each other. */
+/** Checks which APIs the kernel may use, and the layering of its packages. */
 @AnalyzeClasses(packages = "io.murmur.protocol", importOptions = MainClasses.class)
 public class ArchitectureTest {
 
@@ -26,7 +26,7 @@ public class ArchitectureTest {
     static final ArchTests kernel = ArchTests.in(KernelRules.class);
 
     @ArchTest
-    static final ArchRule packagesLookOneWay = layeredArchitecture()
+    static final ArchRule packagesAreLayered = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
             .withOptionalLayers(true)
             .layer("merkle")
@@ -76,7 +76,7 @@ public class ArchitectureTest {
                 "java.util.random.RandomGenerator", Set.of("getDefault", "of"),
                 "java.util.Collections", Set.of("shuffle"));
 
-        /** These collections iterate differently in every run of the JVM, and the iteration order is an input. */
+        /** The iteration order of these collections differs between JVM runs, which would break determinism. */
         private static final Map<String, Set<String>> UNORDERED = Map.of(
                 "java.util.Set", Set.of("of", "copyOf"),
                 "java.util.Map", Set.of("of", "ofEntries", "copyOf"),

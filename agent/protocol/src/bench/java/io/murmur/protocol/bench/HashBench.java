@@ -15,9 +15,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Comparing two roots, beside {@code nothing} (what JMH itself costs) and beside {@code cycles}: a chain of 64
- * dependent multiplications (3 cycles) and additions (1), 256 cycles on present x86 processors, from which the clock
- * rate follows.
+ * Compares two roots. The baselines are {@code nothing}, which measures JMH's overhead, and {@code cycles}, which gives
+ * the clock rate: 64 dependent multiplications (3 cycles) and additions (1) take 256 cycles on current x86 processors.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

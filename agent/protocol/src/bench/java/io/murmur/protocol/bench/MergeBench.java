@@ -17,8 +17,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Merging 1,000 changed entries into a state of 10,000, and one, each beside the cost of as many hashes alone: the
- * difference is what judging, sorting and copying cost.
+ * Merges 1,000 changed entries, or one, into a state of 10,000. Each has a baseline that computes as many hashes; the
+ * difference is the cost of validating, sorting and copying.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

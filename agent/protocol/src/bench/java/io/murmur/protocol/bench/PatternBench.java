@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** One second of a swarm in which 100 agents write a number each, as an agent looks for patterns in it. */
+/** Detects patterns in one second of a swarm in which 100 agents each write a number. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 3, time = 1)
@@ -34,17 +34,17 @@ import org.openjdk.jmh.annotations.Warmup;
 public class PatternBench implements SwarmPatterns.Listener {
     private static final int AGENTS = 100;
     private static final int SECONDS = 1_000;
-    private static final long BEGIN_MILLIS = 1_766_480_000_000L;
+    private static final long START_MILLIS = 1_766_480_000_000L;
 
     private final List<List<Event>> seconds = new ArrayList<>();
 
-    @SuppressWarnings("this-escape") // only the subclasses of JMH exist, and nothing is reported before a run
+    @SuppressWarnings("this-escape") // only JMH subclasses this, and no callback runs during construction
     private SwarmPatterns patterns = new SwarmPatterns(() -> AGENTS, this);
 
     private int second;
     private int seen;
 
-    /** Makes what the agents write. */
+    /** Generates the writes. */
     public PatternBench() {
         Hasher hasher = new Hasher();
         Random random = new Random(1);
@@ -52,7 +52,7 @@ public class PatternBench implements SwarmPatterns.Listener {
         for (int i = 0; i < SECONDS; i++) {
             List<Event> events = new ArrayList<>();
             for (long agent = 1; agent <= AGENTS; agent++) {
-                long version = Version.of(BEGIN_MILLIS + 1_000L * i + random.nextInt(1_000), 0);
+                long version = Version.of(START_MILLIS + 1_000L * i + random.nextInt(1_000), 0);
                 Origin origin = new Origin(version, agent, io.murmur.protocol.state.Scope.SWARM);
                 byte[] key =
                         OwnedName.of(List.of(new Writer(agent, agent)), name).key();
@@ -63,14 +63,14 @@ public class PatternBench implements SwarmPatterns.Listener {
         }
     }
 
-    /** Takes what was written in a second, and looks for all six patterns. */
+    /** Feeds one second of writes to all six detectors. */
     @Benchmark
     public int aSecondOf100Agents() {
         if (second == SECONDS) {
             second = 0;
             patterns = new SwarmPatterns(() -> AGENTS, this);
         }
-        long nowMillis = BEGIN_MILLIS + 1_000L * (second + 1);
+        long nowMillis = START_MILLIS + 1_000L * (second + 1);
         for (Event event : seconds.get(second++)) {
             patterns.observe(nowMillis, event);
         }

@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Proofs over 1,000,000 entries, beside {@code hashesAlone}: as many hashes as one verification takes. */
+/** Proofs over 1,000,000 entries. The baseline, {@code hashesAlone}, computes as many hashes as one verification. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 3, time = 1)
@@ -47,7 +47,7 @@ public class ProofBench {
             bytes += proofs[i].encodedLength();
             bytesMax = Math.max(bytesMax, proofs[i].encodedLength());
             if (!(proofs[i].verify(state.root(), keys[i], hasher) instanceof Proof.Verdict.Present)) {
-                throw new IllegalStateException("a true proof does not verify");
+                throw new IllegalStateException("a valid proof failed verification");
             }
         }
         hashesPerProof = (hasher.count() - before + SAMPLES / 2) / SAMPLES;

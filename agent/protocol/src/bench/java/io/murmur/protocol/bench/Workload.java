@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** States as large as a swarm's, and what their hashes cost alone. */
+/** Builds realistically large states, and hashing baselines for them. */
 final class Workload {
 
     private static final byte[] VALUE = new byte[32];
@@ -27,7 +27,7 @@ final class Workload {
         return State.empty(Limits.DEFAULT).apply(entries(size, 1, 1, hasher));
     }
 
-    /** As many entries, {@code stride} apart. */
+    /** Returns {@code count} entries whose indices are {@code stride} apart. */
     static List<Entry> entries(int count, int stride, long version, Hasher hasher) {
         List<Entry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -36,7 +36,7 @@ final class Workload {
         return entries;
     }
 
-    /** That many node hashes, one after the other. */
+    /** Computes a chain of {@code count} node hashes. */
     static Hash hashes(long count, Hasher hasher) {
         Hash hash = Hash.ZERO;
         for (long i = 0; i < count; i++) {

@@ -1,4 +1,4 @@
-/** What the kernel costs, measured with JMH: {@code mvn -Pbench -pl agent/protocol -am -Dbench=regex}. */
+/** JMH benchmarks of the kernel: {@code mvn -Pbench -pl agent/protocol -am -Dbench=regex}. */
 @NullMarked
 package io.murmur.protocol.bench;
 

@@ -10,12 +10,12 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
 import io.murmur.protocol.host.Host;
 import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.PendingActions;
 import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.host.SeededRandom;
 import io.murmur.protocol.host.Timer;
 import io.murmur.protocol.host.Toolkit;
-import io.murmur.protocol.host.Wishes;
 import io.murmur.protocol.membership.Departure;
 import io.murmur.protocol.membership.Membership;
 import io.murmur.protocol.merkle.Hash;
@@ -37,32 +37,32 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One agent of the swarm. Its host calls it for everything that happens, with the time: a datagram that arrived
- * ({@link #receive}), a timer that fired ({@link #fire}), or a command of the application. Before the call returns, the
- * agent calls its {@link Host} for everything that it wants. Calls must not overlap.
+ * One member of the swarm, as a deterministic state machine. The host calls it with the current time for every input: a
+ * datagram ({@link #receive}), a timer ({@link #fire}) or an application command. All effects reach the {@link Host}
+ * before the call returns. Not thread-safe: calls must not overlap.
  */
 public final class Agent {
-    /** An agent that leaves stays up to this many times longer, while others still need it. */
+    /** The maximum number of leave periods that an agent stays up for while other members still depend on it. */
     public static final int LEAVE_ATTEMPTS = 10;
 
-    /** The time of a datagram whose sender does not tell what its clock shows. */
+    /** The send time of a datagram that carries no timestamp. */
     public static final long UNTOLD = 0;
 
     private final AgentContext local;
     private final Settings settings;
     private final Membership membership;
     private final Gossip gossip;
-    private final Writes writes;
+    private final EntryWriter writes;
     private final Extension extension;
     private final DatagramHandler handler;
 
     /**
-     * An agent that has not started.
+     * Creates an agent. It is inactive until {@link #start}.
      *
-     * @param roster the members that it knows from the start; it must be one of them
-     * @param state the entries of {@link Scope#GROUP} and {@link Scope#SWARM} that it holds from the start
-     * @param home its entries of {@link Scope#AGENT}, which never leave it
-     * @param extension makes the second protocol that runs in this agent
+     * @param roster the initial members, including this agent
+     * @param state the initial entries of {@link Scope#GROUP} and {@link Scope#SWARM}
+     * @param home the initial entries of {@link Scope#AGENT}, which are never replicated
+     * @param extension creates the protocol extension
      */
     public Agent(
             Identity identity,
@@ -82,13 +82,13 @@ public final class Agent {
         this.extension = extension.of(local);
         this.membership = new Membership(local, settings.membership(), this.extension);
         this.gossip = new Gossip(local, settings.gossip(), membership, this.extension);
-        this.writes = new Writes(local, settings, identity.signer(), gossip, this.extension, home);
+        this.writes = new EntryWriter(local, settings, identity.signer(), gossip, this.extension, home);
         this.handler = new DatagramHandler(local, membership, gossip, this.extension);
     }
 
-    // --- what happens to it ----------------------------------------------------------------------------------------
+    // --- inputs ----------------------------------------------------------------------------------------------------
 
-    /** Starts to gossip and to probe. An agent that knows no members joins the swarm through the seeds. */
+    /** Starts gossip and failure detection. An agent that knows no other member joins through the seeds. */
     public void start(long nowNanos, SeedList seeds) {
         seeds(nowNanos, seeds);
         membership.start();
@@ -97,15 +97,15 @@ public final class Agent {
         settle();
     }
 
-    /** Takes a datagram whose sender does not tell what its wall clock shows. */
+    /** Handles a datagram that carries no timestamp. */
     public void receive(long nowNanos, Address from, byte[] bytes, int offset, int length) {
         receive(nowNanos, from, UNTOLD, bytes, offset, length);
     }
 
     /**
-     * Takes a datagram. The agent ignores bytes that are no datagram of this protocol.
+     * Handles a datagram. Malformed datagrams are reported and dropped.
      *
-     * @param sentMillis what the sender's wall clock showed, in milliseconds since the Unix epoch, or {@link #UNTOLD}
+     * @param sentMillis the sender's wall clock in Unix milliseconds, or {@link #UNTOLD}
      */
     public void receive(long nowNanos, Address from, long sentMillis, byte[] bytes, int offset, int length) {
         local.now(nowNanos);
@@ -115,56 +115,56 @@ public final class Agent {
             local.observe(new Event.DatagramRefused(from, malformed));
         } else if (datagram.sender() == local.id()) {
             if (!local.lifecycle().leaving()) {
-                membership.face(datagram, from);
+                membership.onOwnId(datagram, from);
                 followUp();
             }
         } else if (local.lifecycle() != Lifecycle.LEFT && local.lifecycle() != Lifecycle.SILENT) {
             if (sentMillis > UNTOLD && sentMillis <= Version.MILLIS_MAX) {
-                local.comparison().told(datagram.sender(), sentMillis);
-                writes.mend();
+                local.clockSkew().onTimestamp(datagram.sender(), sentMillis);
+                writes.repairVersions();
             }
-            if (finds(datagram)) {
+            if (isJoinResponse(datagram)) {
                 join(datagram.group());
             }
             handler.handle(datagram, from);
             boolean claimed = settle();
-            boolean wrote = endKeys();
-            if (claimed || wrote || datagram.news()) {
+            boolean wrote = expireKeys();
+            if (claimed || wrote || datagram.hasUpdates()) {
                 followUp();
             }
         }
     }
 
-    /** Does what the extension wants after an input. Returns whether it made claims about members. */
+    /** Runs the actions that the extension queued during this input. Returns whether any of them was a claim. */
     private boolean settle() {
         boolean claimed = false;
         extension.settle();
-        for (Wishes wishes = local.takeWishes(); wishes != null; wishes = local.takeWishes()) {
-            wishes.entries().forEach(writes::write);
-            wishes.claims().forEach(membership::claim);
-            claimed |= !wishes.claims().isEmpty();
+        for (PendingActions pending = local.drainPending(); pending != null; pending = local.drainPending()) {
+            pending.entries().forEach(writes::write);
+            pending.claims().forEach(membership::claim);
+            claimed |= !pending.claims().isEmpty();
             extension.settle();
         }
         return claimed;
     }
 
-    /** Returns whether this agent looks for a group, and the datagram answers it with members of one. */
-    private boolean finds(DatagramReader datagram) {
-        return local.group() == 0 && local.lifecycle() == Lifecycle.JOINING && welcomes(datagram);
+    /** Returns whether this agent is waiting for a group and the datagram is a join response. */
+    private boolean isJoinResponse(DatagramReader datagram) {
+        return local.group() == 0 && local.lifecycle() == Lifecycle.JOINING && listsMembers(datagram);
     }
 
-    /** Makes this agent a member of the group that answered, and tells the others. */
+    /** Enters the group that responded, and announces this agent to its members. */
     private void join(long group) {
         if (!extension.entersGroup(group)) {
             local.changeGroup(group, local.roster());
         }
-        if (group != 0) { // in a flat swarm the agent returns to members whose watermark it has
+        if (group != 0) { // in a flat swarm the agent rejoins the same members, so its watermark stays valid
             local.state(local.state().carried(Scope.GROUP));
         }
         local.claim(local.self());
     }
 
-    private static boolean welcomes(DatagramReader datagram) {
+    private static boolean listsMembers(DatagramReader datagram) {
         List<Message> messages = datagram.messages();
         for (int i = 0; i < messages.size(); i++) {
             if (messages.get(i) instanceof Message.Known) {
@@ -175,24 +175,23 @@ public final class Agent {
     }
 
     /**
-     * Takes the news that the machine slept, or that its wall clock was set. The time of inputs counts sleep and never
-     * goes back, as timers and leases need it. Versions need the wall clock, since other agents compare them with
-     * theirs.
+     * Reports a system suspend or a wall-clock step. Timers and leases use input time, which is monotonic and includes
+     * suspends. Versions use the wall clock, because other agents compare them with their own.
      *
-     * @param sleptNanos how long the machine slept since the last input, or 0
-     * @param wallAheadNanos how far the wall clock is now ahead of the time of inputs
+     * @param sleptNanos the time spent suspended since the last input, or 0
+     * @param wallAheadNanos the new offset of the wall clock from input time
      */
     public void clock(long nowNanos, long sleptNanos, long wallAheadNanos) {
         local.now(nowNanos);
-        if (writes.clock(sleptNanos, wallAheadNanos)) {
+        if (writes.onClockChange(sleptNanos, wallAheadNanos)) {
             settle();
         }
     }
 
-    /** Takes a timer that this agent asked for. */
+    /** Handles a timer that this agent scheduled. */
     public void fire(long nowNanos, long token) {
         local.now(nowNanos);
-        boolean silent = local.lifecycle() == Lifecycle.SILENT && Timer.kind(token) != Timer.TWIN;
+        boolean silent = local.lifecycle() == Lifecycle.SILENT && Timer.kind(token) != Timer.DUPLICATE;
         if (silent || local.lifecycle() == Lifecycle.LEFT) {
             return;
         }
@@ -202,44 +201,44 @@ public final class Agent {
                 writes.adoptAbandoned();
                 gossip.round(turn);
             }
-            case Timer.PROBE -> membership.prober().interval(turn);
-            case Timer.PROBE_TIMEOUT -> membership.timeout(turn);
-            case Timer.SUSPICION -> membership.suspicion(turn);
+            case Timer.PROBE -> membership.prober().onInterval(turn);
+            case Timer.PROBE_TIMEOUT -> membership.onProbeTimeout(turn);
+            case Timer.SUSPICION -> membership.onSuspicionTimer(turn);
             case Timer.JOIN -> membership.discovery().join(turn);
             case Timer.HEAL -> membership.discovery().heal(turn);
             case Timer.LEAVE -> stop(turn);
-            case Timer.TWIN -> membership.twin(turn);
-            case Timer.ENDING -> writes.endNext(turn);
+            case Timer.DUPLICATE -> membership.onDuplicateTimer(turn);
+            case Timer.EXPIRY -> writes.onExpiryTimer(turn);
             default -> {
                 if (Timer.kind(token) < Timer.EXTENSION) {
-                    throw new IllegalArgumentException("no timer of this agent: " + token);
+                    throw new IllegalArgumentException("unknown timer token: " + token);
                 }
                 extension.fire(token);
                 settle();
             }
         }
-        endKeys();
+        expireKeys();
         followUp();
     }
 
-    /** Ends the keys that are due. Returns whether the agent wrote for that. */
-    private boolean endKeys() {
-        return gossip.merger().ending() != null && writes.endKeys();
+    /** Expires the keys that are due. Returns whether this caused a write. */
+    private boolean expireKeys() {
+        return gossip.merger().expirer() != null && writes.expireKeys();
     }
 
-    /** Does what an input left to do: it tells what is new, and asks for what is missing. */
+    /** Finishes an input: requests missing content, and expedites the next round if there are fresh updates. */
     private void followUp() {
-        gossip.contents().ask();
+        gossip.contents().sendRequests();
         if (gossip.fresh()) {
-            gossip.hasten();
+            gossip.expedite();
         } else if (membership.fresh()) {
-            gossip.hastenClaims();
+            gossip.expediteClaims();
         }
     }
 
-    // --- what its application wants --------------------------------------------------------------------------------
+    // --- application commands --------------------------------------------------------------------------------------
 
-    /** Returns whether a write may be taken now. If not, it would be refused as {@link Refusal#BUSY}. */
+    /** Returns false while writes would be rejected as {@link Refusal#BUSY}. */
     public boolean ready() {
         return gossip.ready();
     }
@@ -250,27 +249,27 @@ public final class Agent {
     }
 
     /**
-     * Writes a value within a trace.
+     * Writes a value as part of a trace.
      *
-     * @param context continues the trace at every agent that applies the entry; null without a trace
+     * @param context continues the trace at every agent that applies the entry; null if untraced
      */
     public Outcome put(long nowNanos, byte[] key, byte[] value, Scope scope, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return followedUp(writes.put(key, value, scope, context));
+        return finishWrite(writes.put(key, value, scope, context));
     }
 
-    /** Deletes a key. It is gone for readers at once, and remembered as deleted for as long as the settings say. */
+    /** Deletes a key. Readers stop seeing it at once; its tombstone is kept for the retention period. */
     public Outcome delete(long nowNanos, byte[] key, Scope scope) {
         return delete(nowNanos, key, scope, null);
     }
 
-    /** Deletes a key within a trace. */
+    /** Deletes a key as part of a trace. */
     public Outcome delete(long nowNanos, byte[] key, Scope scope, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return followedUp(writes.delete(key, scope, context));
+        return finishWrite(writes.delete(key, scope, context));
     }
 
-    /** Writes an entry that may end by itself. */
+    /** Writes an entry, optionally with a lifetime. */
     public Outcome write(long nowNanos, EntryDraft draft, @Nullable CreationContext context) {
         return switch (write(nowNanos, List.of(draft), context)) {
             case JointOutcome.Written(List<Entry> entries) -> new Outcome.Written(entries.getFirst());
@@ -279,84 +278,83 @@ public final class Agent {
     }
 
     /**
-     * Writes several entries together: all of them, or none.
+     * Writes a batch of entries atomically at this agent.
      *
-     * @param drafts of which no two have one key and one scope
+     * @param drafts no two may have the same key and scope
      */
     public JointOutcome write(long nowNanos, List<EntryDraft> drafts, @Nullable CreationContext context) {
         local.now(nowNanos);
-        return followedUp(writes.write(drafts, context));
+        return finishWrite(writes.write(drafts, context));
     }
 
-    private <T> T followedUp(T outcome) {
+    private <T> T finishWrite(T outcome) {
         settle();
-        writes.endKeys();
+        writes.expireKeys();
         followUp();
         return outcome;
     }
 
     /**
-     * Fetches the content of a reference, of any length. The host observes the end. Returns false if too many are being
-     * fetched, or if there is no peer to ask.
+     * Fetches the large value that an entry refers to, whatever its size. The result is reported as an event. Returns
+     * false if too many fetches are in flight, or if there is no peer.
      */
     public boolean fetch(long nowNanos, Entry reference) {
         local.now(nowNanos);
         return fetching(gossip.contents().fetch(reference));
     }
 
-    /** Fetches the public key of a member in the same way, as {@link PublicKeyContent}. */
+    /** Fetches a member's public key, like {@link #fetch}. See {@link PublicKeyContent}. */
     public boolean fetchKey(long nowNanos, long member) {
         local.now(nowNanos);
         return fetching(gossip.contents().fetchKey(member));
     }
 
-    private boolean fetching(boolean begun) {
-        if (begun) {
-            gossip.hasten(); // rounds ask again for what did not come, and those of a quiet agent are far apart
+    private boolean fetching(boolean started) {
+        if (started) {
+            gossip.expedite(); // retries run in gossip rounds, which are far apart after back-off
         }
         followUp();
-        return begun;
+        return started;
     }
 
-    /** Answers a query of another agent. */
-    public void answer(long nowNanos, Inquiry inquiry, Bytes answer) {
+    /** Responds to another agent's query. */
+    public void answer(long nowNanos, Inquiry query, Bytes response) {
         local.now(nowNanos);
-        gossip.contents().answers().tell(inquiry, answer);
+        gossip.contents().responses().respond(query, response);
     }
 
-    /** Asks a member again for its answer to a query of this agent, in case it got lost. */
-    public void remind(long nowNanos, Inquiry inquiry, Member member) {
+    /** Asks a member to resend its response to one of this agent's queries. */
+    public void remind(long nowNanos, Inquiry query, Member member) {
         local.now(nowNanos);
-        gossip.contents().answers().remind(member.address(), inquiry.answerOf(member.id()));
+        gossip.contents().responses().request(member.address(), query.answerOf(member.id()));
     }
 
-    /** Replaces the seeds. */
+    /** Replaces the seed list. */
     public void seeds(long nowNanos, SeedList seeds) {
         local.now(nowNanos);
         extension.seeds(seeds);
         membership.discovery().seeds(seeds);
     }
 
-    /** Returns the dead members that this agent waits for. A host with a disk keeps them for the agent's next life. */
+    /** Returns the dead members that block tombstone collection. A host with storage persists them across restarts. */
     public List<Departure> dead() {
         return membership.discovery().dead();
     }
 
     /**
-     * Lets a restarted agent wait for the dead members that it knew in its earlier life. The others may not know them
-     * any more, since they may all have restarted.
+     * Restores the dead members that were persisted before a restart. Peers cannot be relied on for this, because they
+     * may all have restarted too.
      */
     public void await(long nowNanos, List<Departure> dead) {
         local.now(nowNanos);
-        membership.await(dead);
+        membership.restoreDead(dead);
         followUp();
     }
 
     /**
-     * Declares that a dead member will not return, so that no agent waits for it. If it does return, it is a member
-     * again.
+     * Marks a dead member as left, so that it stops blocking tombstone collection. It can still rejoin.
      *
-     * @return false if the member is alive, or unknown here
+     * @return false if the member is live or unknown
      */
     public boolean dismiss(long nowNanos, long member) {
         local.now(nowNanos);
@@ -365,14 +363,14 @@ public final class Agent {
         return dismissed;
     }
 
-    /** Leaves the swarm. The others are told at once, and the agent stops a little later. */
+    /** Leaves the swarm gracefully: announces the departure now, and stops after the leave period. */
     public void leave(long nowNanos) {
         local.now(nowNanos);
         if (local.lifecycle().leaving()) {
             return;
         }
         if (local.lifecycle() == Lifecycle.SILENT) {
-            local.enter(Lifecycle.LEFT); // without a farewell, since its twin stays under the same name
+            local.enter(Lifecycle.LEFT); // no announcement: the other agent with this identity remains a member
             return;
         }
         membership.leave();
@@ -390,19 +388,21 @@ public final class Agent {
     }
 
     /**
-     * Reads a field of each part that most inputs need, and returns a number without meaning. A host of many agents calls it for
-     * the next few in a row, so that the processor fetches them from memory together. Java has no instruction for that.
+     * Touches the objects that most inputs need, and returns a meaningless number. Java has no prefetch instruction, so
+     * a host of many agents calls this on the next few in a row to overlap their cache misses.
      */
     public int prefetch() {
         return local.prefetch() + gossip.prefetch() + membership.prefetch();
     }
 
-    /** Returns the bits with which this agent will draw a member after so many other draws, for a host that prefetches it. */
+    /**
+     * Returns the random bits of the draw that follows {@code after} other draws, so a host can prefetch that member.
+     */
     public long nextDraw(int after) {
         return local.random().peek(after);
     }
 
-    // --- what it holds ---------------------------------------------------------------------------------------------
+    // --- state -----------------------------------------------------------------------------------------------------
 
     public long id() {
         return local.id();
@@ -412,14 +412,14 @@ public final class Agent {
         return local.lifecycle();
     }
 
-    /** Returns the replicated entries, those of {@link Scope#GROUP} and {@link Scope#SWARM}. */
+    /** Returns the replicated entries: those of {@link Scope#GROUP} and {@link Scope#SWARM}. */
     public State state() {
         return local.state();
     }
 
-    /** Returns which of these entries have ended, and must not be shown any more. */
+    /** Returns the expiry index of {@link #state}. Readers must use it to hide expired entries. */
     public KeyEnds ends() {
-        return writes.ends();
+        return writes.expiries();
     }
 
     /** Returns the entries of {@link Scope#AGENT}. */
@@ -427,7 +427,6 @@ public final class Agent {
         return writes.home();
     }
 
-    /** Returns the second protocol that runs in this agent. */
     public Extension extension() {
         return extension;
     }
@@ -436,24 +435,21 @@ public final class Agent {
         return local.roster();
     }
 
-    /** Returns the last version that this agent gave or saw. A host keeps it for the agent's next life. */
+    /** Returns the highest version issued or observed. The host persists it across restarts. */
     public long lastVersion() {
         return local.clock().last();
     }
 
     /**
-     * Returns how many agents are known to hold an entry of this agent, or a later one of the same key. This agent
-     * counts too. If they are fewer than wanted, it asks some others. Their answers count at the next call.
+     * Returns the number of confirmed replicas of a local write, including this agent. A newer entry for the same key
+     * counts. Below {@code wanted}, more peers are queried; their responses count in the next call.
      */
     public int holders(long nowNanos, Entry entry, int wanted) {
         local.now(nowNanos);
-        return gossip.witnesses().count(entry, wanted);
+        return gossip.replicas().count(entry, wanted);
     }
 
-    /**
-     * Returns how far the group agrees on a key. It is null if there is no such entry, or if the settings do not ask
-     * for it.
-     */
+    /** Estimates how much of the group has a key's entry. Null if there is no entry, or if sampling is disabled. */
     public Convergence.@Nullable Estimate convergence(Hash key) {
         Convergence convergence = gossip.convergence();
         Entry entry = local.state().get(key);

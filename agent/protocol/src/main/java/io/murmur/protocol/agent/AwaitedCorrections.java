@@ -11,10 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Copies of the entries that {@link Restamping} dropped because their owners are live and should correct them. An owner may have
- * crashed unnoticed. Every other agent has dropped its entries too, so they would be lost without these copies.
+ * Backup copies of the entries that {@link VersionRepair} dropped because their owners are live and should correct them.
+ * An owner may have crashed undetected. Every other agent has dropped its entries too, so they would be lost without
+ * these copies.
  *
- * <p>A copy is kept until the correction or a later write arrives, or until the watermark passes it.
+ * <p>A copy is retained until the correction or a newer write arrives, or until the watermark passes it.
  */
 final class AwaitedCorrections {
     private final AgentContext local;
@@ -28,25 +29,25 @@ final class AwaitedCorrections {
         this.signer = signer;
     }
 
-    /** @param copy the dropped entry in this agent's name, with a correct version and without a seal */
+    /** @param copy the dropped entry, unsealed, with this agent as its owner and a corrected version */
     void add(long owner, Entry copy) {
         byKey.put(copy.key(), new Awaited(owner, copy));
     }
 
     /** Writes the copies whose owners are no longer live, and discards those that are no longer needed. */
-    void adoptAbandoned(Writes writes) {
+    void adoptAbandoned(EntryWriter writes) {
         Iterator<Awaited> all = byKey.values().iterator();
         while (all.hasNext()) {
             Awaited each = all.next();
             if (!isMissing(each.copy)) {
                 all.remove();
-            } else if (!Restamping.lives(local, each.owner) && writes.mayWrite(each.copy)) {
+            } else if (!VersionRepair.isLive(local, each.owner) && writes.mayWrite(each.copy)) {
                 all.remove();
                 Entry sealed = signer.sealed(each.copy);
                 if (local.state().judge(sealed) == Verdict.FRESH
-                        && local.clock().believes(sealed.version(), local.wallNanos())) {
+                        && local.clock().accepts(sealed.version(), local.wallNanos())) {
                     local.clock().witness(sealed.version(), local.wallNanos());
-                    writes.take(sealed, null);
+                    writes.apply(sealed, null);
                 }
             }
         }
@@ -54,8 +55,8 @@ final class AwaitedCorrections {
 
     /** The owner's correction may have a slightly lower version than the copy, so contents are compared too. */
     private boolean isMissing(Entry copy) {
-        Entry held = local.state().get(copy.key());
-        return local.state().judge(copy) == Verdict.FRESH && (held == null || !hasSameContent(held, copy));
+        Entry stored = local.state().get(copy.key());
+        return local.state().judge(copy) == Verdict.FRESH && (stored == null || !hasSameContent(stored, copy));
     }
 
     private static boolean hasSameContent(Entry one, Entry other) {

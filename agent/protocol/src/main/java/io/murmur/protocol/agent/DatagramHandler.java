@@ -10,7 +10,7 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 
-/** Handles datagrams. It hands each message to the part of the agent that it belongs to, and sends the answers. */
+/** Dispatches each message of a datagram to the component that handles it, and sends the responses. */
 final class DatagramHandler {
     private final AgentContext local;
     private final Membership membership;
@@ -25,8 +25,8 @@ final class DatagramHandler {
     }
 
     /**
-     * Handles a datagram. Its claims and entries come first, since the messages build on them. A digest comes last,
-     * so that the answer compares the states as they are then.
+     * Applies claims and entries first, because the other messages depend on them. Handles a digest last, so that the
+     * response reflects the merged state.
      */
     void handle(DatagramReader datagram, Address from) {
         boolean own = isOfOwnGroup(datagram);
@@ -34,11 +34,11 @@ final class DatagramHandler {
         if (!own) {
             extension.receivedFromOtherGroup(datagram, reply);
         }
-        if (datagram.news()) {
+        if (datagram.hasUpdates()) {
             if (isOfOwnGroup(datagram)) {
-                membership.take(datagram);
+                membership.applyClaims(datagram);
             }
-            gossip.merger().take(datagram, reply.reach());
+            gossip.merger().mergeReceived(datagram, reply.reach());
         }
         Message.Digest digest = null;
         for (int i = 0; i < datagram.size(); i++) {
@@ -50,41 +50,41 @@ final class DatagramHandler {
             }
         }
         if (digest != null) {
-            gossip.answer(digest, reply, datagram);
+            gossip.onDigest(digest, reply, datagram);
             compareRosters(datagram, reply);
         }
         reply.flush();
     }
 
-    /** Returns whether the sender is of this agent's group. A message of the datagram may change that group. */
+    /** Returns whether the sender is in this agent's group. Handling a message may change the group. */
     private boolean isOfOwnGroup(DatagramReader datagram) {
         return datagram.group() == local.group() && (local.group() != 0 || !extension.formsGroups());
     }
 
     private void handle(Message message, DatagramReader datagram, Reply reply) {
         switch (message) {
-            case Message.Digest last -> throw new IllegalStateException("a digest is answered last: " + last);
-            case Message.Push taken -> {}
-            case Message.Update taken -> {}
-            case Message.Known taken -> {}
+            case Message.Digest last -> throw new IllegalStateException("digests are handled last: " + last);
+            case Message.Push applied -> {}
+            case Message.Update applied -> {}
+            case Message.Known applied -> {}
             case Message.Same same -> {
-                gossip.same(same, reply, datagram);
+                gossip.onSame(same, reply, datagram);
                 compareRosters(datagram, reply);
             }
             case Message.Differs differs -> {
-                gossip.differs(differs, reply, datagram);
+                gossip.onDiffers(differs, reply, datagram);
                 compareRosters(datagram, reply);
             }
             case Message.Offer offer -> gossip.repair().offer(offer, reply);
-            case Message.Want want -> gossip.repair().want(want, reply, datagram);
-            case Message.Fragment fragment -> gossip.fragment(fragment, reply, datagram);
+            case Message.Want want -> gossip.repair().onWant(want, reply, datagram);
+            case Message.Fragment fragment -> gossip.onFragment(fragment, reply, datagram);
             case Message.Nodes nodes -> gossip.repair().nodes(nodes, reply, datagram);
             case Message.Leaves leaves -> gossip.repair().leaves(leaves, reply, datagram);
             case Message.Fetch fetch -> gossip.contents().serve(fetch, reply);
-            case Message.Chunk chunk -> gossip.chunk(chunk, reply, datagram.sender());
+            case Message.Chunk chunk -> gossip.onChunk(chunk, reply, datagram.sender());
             case Message.Join join -> {
                 if (!extension.answersJoin(join, datagram, reply)) {
-                    membership.welcome(join, isOfOwnGroup(datagram), reply);
+                    membership.onJoin(join, isOfOwnGroup(datagram), reply);
                 }
             }
             case Message.Rosters rosters -> {
@@ -93,22 +93,22 @@ final class DatagramHandler {
                 }
             }
             case Message.Ping ping -> {
-                membership.ping(ping, datagram.sender(), reply);
+                membership.onPing(ping, datagram.sender(), reply);
                 compareDigests(datagram, reply);
             }
             case Message.Ack ack -> {
                 reply.flush();
-                membership.prober().ack(ack, datagram.sender());
+                membership.prober().onAck(ack, datagram.sender());
                 compareDigests(datagram, reply);
             }
-            case Message.Nack nack -> membership.prober().nack(nack);
-            case Message.PingRequest request -> membership.pingRequest(request, reply);
+            case Message.Nack nack -> membership.prober().onNack(nack);
+            case Message.PingRequest request -> membership.onPingRequest(request, reply);
             case Message.Extension extended -> extension.receive(extended.body(), datagram, reply);
         }
     }
 
     private void compareDigests(DatagramReader datagram, Reply reply) {
-        gossip.met(datagram, reply.reach());
+        gossip.compareRoots(datagram, reply.reach());
         compareRosters(datagram, reply);
     }
 

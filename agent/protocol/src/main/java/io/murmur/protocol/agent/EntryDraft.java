@@ -9,35 +9,35 @@ import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.wire.Bytes;
 
 /**
- * An entry that the application wants to write, before it has a version.
+ * An application write that has no version yet.
  *
- * @param lifetime when it ends; only entries of {@link Scope#GROUP} and {@link Scope#SWARM} end by themselves
+ * @param lifetime when it expires; only entries of {@link Scope#GROUP} and {@link Scope#SWARM} can expire
  */
 public record EntryDraft(Bytes key, Content content, Scope scope, Lifetime lifetime) {
-    /** What the entry says about its key. */
+    /** A value, a reference to a large value, or a deletion. */
     public sealed interface Content {}
 
-    /** A value that travels with its key. */
+    /** A value that is stored inline. */
     public record Value(Bytes bytes) implements Content {}
 
-    /** A value that is too long for that. */
+    /** A reference to a value that is too large to store inline. */
     public record LongValue(Hash hash, long length) implements Content {}
 
-    /** The key is deleted. */
+    /** A deletion of the key. */
     public record Deletion() implements Content {}
 
     public EntryDraft {
         if (lifetime.ends() && (scope == Scope.AGENT || content instanceof Deletion)) {
-            throw new IllegalArgumentException("this entry cannot end by itself");
+            throw new IllegalArgumentException("deletions and agent-scoped entries cannot expire");
         }
     }
 
-    /** A draft of an entry that stays. */
+    /** Creates a draft that never expires. */
     public EntryDraft(Bytes key, Content content, Scope scope) {
         this(key, content, scope, Lifetime.FOREVER);
     }
 
-    /** Returns the entry without a seal. */
+    /** Returns the unsealed entry. */
     Entry at(Origin origin, Hasher hasher) {
         byte[] name = key.toArray();
         return switch (content) {

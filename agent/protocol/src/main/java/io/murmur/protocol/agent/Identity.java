@@ -4,11 +4,11 @@ import io.murmur.protocol.host.Signer;
 import io.murmur.protocol.roster.Member;
 
 /**
- * The identity of an agent.
+ * The identity of an agent, and what it carries over from previous runs.
  *
- * @param member its id, address, name and incarnation; the incarnation must be above that of its earlier lives
+ * @param member its id, address, name and incarnation; the incarnation must exceed that of every previous run
  * @param signer seals its entries
- * @param seed the seed of its random numbers
- * @param lastVersion the last version that it gave in an earlier life, or {@code Version.NEVER}
+ * @param seed seeds its random number generator
+ * @param lastVersion the highest version of any previous run, or {@code Version.NEVER}
  */
 public record Identity(Member member, Signer signer, long seed, long lastVersion) {}

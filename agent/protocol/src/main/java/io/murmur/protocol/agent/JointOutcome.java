@@ -4,15 +4,15 @@ import io.murmur.protocol.host.Refusal;
 import io.murmur.protocol.state.Entry;
 import java.util.List;
 
-/** The result of several writes that are made together. */
+/** The result of an atomic batch of writes. */
 public sealed interface JointOutcome {
-    /** All entries are part of this agent's state, in the order of their drafts. */
+    /** All entries were applied locally. They are listed in the order of their drafts. */
     record Written(List<Entry> entries) implements JointOutcome {}
 
     /**
-     * Nothing changed.
+     * No entry was written.
      *
-     * @param draft the number of the draft that was refused, from 0 on; the first one if the reason is none of theirs
+     * @param draft the zero-based index of the rejected draft; 0 if the reason applies to the batch as a whole
      */
     record Refused(Refusal reason, int draft) implements JointOutcome {}
 }

@@ -5,9 +5,9 @@ import io.murmur.protocol.state.Entry;
 
 /** The result of a write. */
 public sealed interface Outcome {
-    /** The entry is part of this agent's state, and on its way to the others. */
+    /** The entry was applied locally. Replication is asynchronous. */
     record Written(Entry entry) implements Outcome {}
 
-    /** Nothing changed. */
+    /** The write was rejected and changed nothing. */
     record Refused(Refusal reason) implements Outcome {}
 }

@@ -6,35 +6,33 @@ import io.murmur.protocol.membership.MembershipSettings;
 import io.murmur.protocol.state.Limits;
 
 /**
- * All settings of an agent. The agents of a swarm should agree on them.
+ * The protocol settings of an agent. All agents of a swarm should use the same values.
  *
- * @param allowance the limit on the datagrams that it sends
- * @param leaveNanos how long an agent that leaves goes on telling so; up to {@link Agent#LEAVE_ATTEMPTS} times as long
- *     while others still need it
+ * @param allowance the rate limit on outgoing datagrams
+ * @param leaveNanos how long a leaving agent announces its departure; extended up to {@link Agent#LEAVE_ATTEMPTS} times
+ *     while other members depend on it
  */
 public record Settings(
         GossipSettings gossip, MembershipSettings membership, Limits limits, Allowance allowance, long leaveNanos) {
     private static final long MILLI = 1_000_000L;
 
     public Settings {
-        long least = retentionNanosMin(gossip, membership);
-        if (gossip.tombstoneNanos() < least) {
-            throw new IllegalArgumentException(
-                    "deletions must be remembered for longer than clocks may differ and a cut" + " may go unnoticed: "
-                            + gossip.tombstoneNanos() + " ns, and not " + least + " ns at least");
+        long minimum = retentionNanosMin(gossip, membership);
+        if (gossip.tombstoneNanos() < minimum) {
+            throw new IllegalArgumentException("tombstone retention must cover clock drift plus partition detection: "
+                    + gossip.tombstoneNanos() + " ns is below the minimum of " + minimum + " ns");
         }
     }
 
     /**
-     * Returns how long deletions must be remembered at least. An agent that collects one must be sure that all others
-     * have heard of it. So the retention covers the difference of two clocks, and the time in which the membership
-     * notices that an agent cannot be reached.
+     * Returns the minimum safe tombstone retention. A tombstone may be collected only once every member has seen it, so
+     * the retention must cover the clock drift limit plus the time to detect a partition.
      */
     public static long retentionNanosMin(GossipSettings gossip, MembershipSettings membership) {
-        return gossip.driftNanosMax() + membership.noticeNanosMax();
+        return gossip.driftNanosMax() + membership.detectionNanosMax();
     }
 
-    /** Returns the settings for a local network. */
+    /** Returns the defaults for a local network. */
     public static Settings lan() {
         GossipSettings gossip = GossipSettings.lan();
         return new Settings(

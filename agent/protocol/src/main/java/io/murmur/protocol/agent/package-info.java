@@ -1,6 +1,7 @@
 /**
- * The whole agent. {@link io.murmur.protocol.agent.Agent} is the entry point of this module: a host gives it datagrams,
- * timers and commands, each with its time, and it hands each to the protocol that it belongs to.
+ * The agent: entry point of the protocol kernel. A host passes datagrams, timers and commands to
+ * {@link io.murmur.protocol.agent.Agent}, each with the current time, and the agent dispatches them to membership,
+ * gossip and the write path.
  */
 @NullMarked
 package io.murmur.protocol.agent;

@@ -15,34 +15,35 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the best agents. If they are to be apart, each next one shares as few labels of its zone as possible with those
- * before it, and only then the better one wins. When an agent comes or goes, the others keep their order, so few tasks move.
+ * Selects the best agents for a task. With zone spreading, each pick shares as few zone labels as possible with the
+ * earlier picks, and the score only breaks ties. Equal scores are ordered by rendezvous hashing, so few tasks move when
+ * an agent joins or leaves.
  */
 public final class AgentChoice {
     private AgentChoice() {}
 
     /**
-     * Returns the agents for a wish, the best first. There are fewer than wanted if there are no more members.
+     * Returns the selected agents, best first. Returns fewer than requested if there are too few members.
      *
-     * @param members that may be chosen, in any order
-     * @param conditions what the state says of them, by their ids
+     * @param members the candidates, in any order
+     * @param conditions looks up a member's published condition by its id
      */
     public static List<RankedAgent> of(
-            Collection<Member> members, LongFunction<@Nullable AgentCondition> conditions, ChoiceWish wish) {
-        long seed = seed(wish.context());
+            Collection<Member> members, LongFunction<@Nullable AgentCondition> conditions, ChoiceWish request) {
+        long seed = seed(request.context());
         Map<Criterion, Integer> weights = new EnumMap<>(Criterion.class);
-        weights.putAll(wish.weights());
-        Map<Zone, Place> places = new LinkedHashMap<>();
+        weights.putAll(request.weights());
+        Map<Zone, Bucket> buckets = new LinkedHashMap<>();
         for (Member member : members) {
             RankedAgent agent = RankedAgent.of(member, conditions.apply(member.id()), weights, seed);
-            places.computeIfAbsent(wish.apart() ? member.zone() : Zone.NONE, zone -> new Place())
-                    .left
+            buckets.computeIfAbsent(request.apart() ? member.zone() : Zone.NONE, zone -> new Bucket())
+                    .remaining
                     .add(agent);
         }
-        return best(places, wish.count());
+        return best(buckets, request.count());
     }
 
-    /** Reads characters, which are the same everywhere. */
+    /** Hashes characters rather than bytes, so the result is the same on every platform. */
     private static long seed(String context) {
         long seed = 0;
         for (int i = 0; i < context.length(); i++) {
@@ -51,40 +52,41 @@ public final class AgentChoice {
         return seed;
     }
 
-    /** The agents of one zone, or all where zones do not matter. */
-    private static final class Place {
-        /** Those that are not chosen yet, the best first. */
-        final Queue<RankedAgent> left = new PriorityQueue<>(RankedAgent.BEST_FIRST);
-        /** How many labels the zone shares with those of the agents that are chosen already, in all. */
-        int near;
+    /** The candidates of one zone, or all candidates without zone spreading. */
+    private static final class Bucket {
+        /** The candidates not yet selected, best first. */
+        final Queue<RankedAgent> remaining = new PriorityQueue<>(RankedAgent.BEST_FIRST);
+        /** The total number of labels that this zone shares with the zones of the agents selected so far. */
+        int overlap;
 
-        boolean isBefore(Place other) {
-            return near != other.near
-                    ? near < other.near
-                    : RankedAgent.BEST_FIRST.compare(left.element(), other.left.element()) < 0;
+        boolean isBefore(Bucket other) {
+            return overlap != other.overlap
+                    ? overlap < other.overlap
+                    : RankedAgent.BEST_FIRST.compare(remaining.element(), other.remaining.element()) < 0;
         }
     }
 
-    private static List<RankedAgent> best(Map<Zone, Place> places, int count) {
+    private static List<RankedAgent> best(Map<Zone, Bucket> buckets, int count) {
         List<RankedAgent> chosen = new ArrayList<>();
-        while (chosen.size() < count && !places.isEmpty()) {
-            Map.Entry<Zone, Place> next = next(places);
+        while (chosen.size() < count && !buckets.isEmpty()) {
+            Map.Entry<Zone, Bucket> next = next(buckets);
             Zone zone = next.getKey();
-            Place from = next.getValue();
-            chosen.add(from.left.remove());
-            if (from.left.isEmpty()) {
-                places.remove(zone);
+            Bucket from = next.getValue();
+            chosen.add(from.remaining.remove());
+            if (from.remaining.isEmpty()) {
+                buckets.remove(zone);
             }
-            // an agent without a zone may be anywhere, and counts as near to all others without one
-            places.forEach((other, place) -> place.near += other.equals(zone) ? zone.depth() + 1 : other.shared(zone));
+            // agents without a zone could be anywhere, so they count as close to each other
+            buckets.forEach(
+                    (other, bucket) -> bucket.overlap += other.equals(zone) ? zone.depth() + 1 : other.shared(zone));
         }
         return List.copyOf(chosen);
     }
 
-    private static Map.Entry<Zone, Place> next(Map<Zone, Place> places) {
-        Map.Entry<Zone, Place> best = places.entrySet().iterator().next();
-        for (Map.Entry<Zone, Place> place : places.entrySet()) {
-            best = place.getValue().isBefore(best.getValue()) ? place : best;
+    private static Map.Entry<Zone, Bucket> next(Map<Zone, Bucket> buckets) {
+        Map.Entry<Zone, Bucket> best = buckets.entrySet().iterator().next();
+        for (Map.Entry<Zone, Bucket> bucket : buckets.entrySet()) {
+            best = bucket.getValue().isBefore(best.getValue()) ? bucket : best;
         }
         return best;
     }

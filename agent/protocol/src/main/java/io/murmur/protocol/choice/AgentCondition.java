@@ -11,17 +11,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an agent is, as it tells the swarm in an entry of its own. The steps are coarse, so that it rarely has to tell anything.
+ * The load and latency that an agent publishes about itself. The scales are coarse so that updates are rare.
  *
- * @param load of its machine in tenths for each processor, 0 to {@value #LOAD_MAX}; 10 is a machine that is just busy
- * @param latency how long other agents take to answer it: 0 for less than a quarter of a millisecond, and one more for each
- *     doubling, up to {@value #LATENCY_MAX}
+ * @param load machine load per processor in tenths, 0 to {@value #LOAD_MAX}; 10 is fully busy
+ * @param latency round-trip time to peers: 0 below 250 microseconds, plus one per doubling, up to {@value #LATENCY_MAX}
  */
 public record AgentCondition(int load, int latency) {
     public static final int LOAD_MAX = 20;
     public static final int LATENCY_MAX = 12;
 
-    /** The name of the entry. */
+    /** The name under which the entry is published. */
     public static final String NAME = OwnedName.RESERVED + "condition";
 
     private static final long LATENCY_NANOS = 250_000;
@@ -29,45 +28,45 @@ public record AgentCondition(int load, int latency) {
 
     public AgentCondition {
         if (load < 0 || load > LOAD_MAX || latency < 0 || latency > LATENCY_MAX) {
-            throw new IllegalArgumentException("a load of " + load + " and a latency of " + latency);
+            throw new IllegalArgumentException("out of range: load " + load + ", latency " + latency);
         }
     }
 
-    /** Returns the condition with the nearest steps. */
+    /** Quantises a load and a latency. */
     public static AgentCondition of(double load, long latencyNanos) {
         int doublings = Long.SIZE - Long.numberOfLeadingZeros(Math.max(0, latencyNanos) / LATENCY_NANOS);
         return new AgentCondition(Math.clamp(Math.round(10 * load), 0, LOAD_MAX), Math.min(doublings, LATENCY_MAX));
     }
 
-    /** Returns whether this differs so much from what was told that it is worth an entry. */
-    public boolean isNews(@Nullable AgentCondition told) {
-        return told == null || Math.abs(load - told.load) > 1 || Math.abs(latency - told.latency) > 1;
+    /** Returns whether this differs enough from the published condition to be worth a write. */
+    public boolean isNews(@Nullable AgentCondition published) {
+        return published == null || Math.abs(load - published.load) > 1 || Math.abs(latency - published.latency) > 1;
     }
 
-    /** Returns the key under which an agent tells its condition. */
+    /** Returns the key under which an agent publishes its condition. */
     public static byte[] key(Writer agent) {
         return OwnedName.of(List.of(agent), NAME_BYTES).key();
     }
 
-    /** Returns the value that tells this. */
+    /** Returns the entry's value. */
     public byte[] encode() {
         return new byte[] {(byte) load, (byte) latency};
     }
 
-    /** Returns what an entry tells. Null if it tells no condition. */
+    /** Decodes an entry. Returns null if it is not a valid condition entry. */
     public static @Nullable AgentCondition read(Entry entry) {
         if (entry.keyLength() != OwnedKey.PREFIX_BYTES + NAME_BYTES.length || entry.kind() != Kind.INLINE) {
             return null;
         }
         byte[] key = entry.keyBytes();
         byte[] value = entry.value();
-        boolean tells = OwnedKey.isOwned(key)
+        boolean valid = OwnedKey.isOwned(key)
                 && Arrays.equals(key, OwnedKey.PREFIX_BYTES, key.length, NAME_BYTES, 0, NAME_BYTES.length)
                 && value.length >= 2
                 && value[0] >= 0
                 && value[0] <= LOAD_MAX
                 && value[1] >= 0
                 && value[1] <= LATENCY_MAX;
-        return tells ? new AgentCondition(value[0], value[1]) : null;
+        return valid ? new AgentCondition(value[0], value[1]) : null;
     }
 }

@@ -6,12 +6,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which agents are wanted.
+ * The parameters of an agent selection.
  *
- * @param count how many, 1 to {@value #COUNT_MAX}
- * @param weights of the criteria, 1 to {@value #WEIGHT_MAX}; none if all agents are equally good
- * @param apart whether they are to be far from each other, by their zones
- * @param context what they are for, such as the name of a job. It decides between equals, for each context in another way
+ * @param count the number of agents, 1 to {@value #COUNT_MAX}
+ * @param weights the weight of each criterion, 1 to {@value #WEIGHT_MAX}; empty to rank all agents equally
+ * @param apart whether to spread the agents across zones
+ * @param context seeds the tie-break, so that different tasks get different agents; for example a job name
  */
 public record ChoiceWish(int count, SortedMap<Criterion, Integer> weights, boolean apart, String context) {
     public static final int COUNT_MAX = 100;
@@ -19,10 +19,10 @@ public record ChoiceWish(int count, SortedMap<Criterion, Integer> weights, boole
 
     public ChoiceWish {
         if (count < 1 || count > COUNT_MAX) {
-            throw new IllegalArgumentException("1 to " + COUNT_MAX + " agents can be chosen, not " + count);
+            throw new IllegalArgumentException("count must be 1 to " + COUNT_MAX + ", not " + count);
         }
         if (weights.values().stream().anyMatch(weight -> weight < 1 || weight > WEIGHT_MAX)) {
-            throw new IllegalArgumentException("a weight is 1 to " + WEIGHT_MAX);
+            throw new IllegalArgumentException("a weight must be 1 to " + WEIGHT_MAX);
         }
         weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
     }

@@ -1,15 +1,15 @@
 package io.murmur.protocol.choice;
 
-/** What makes an agent better than another one. Each gives it a score from 0 to {@link #BEST}. */
+/** A ranking criterion. Each scores an agent from 0 to {@link #BEST}. */
 public enum Criterion {
-    /** Its machine has little to do. */
+    /** Prefers agents with a low machine load. */
     LOAD {
         @Override
         int score(AgentCondition condition) {
             return BEST - BEST * condition.load() / AgentCondition.LOAD_MAX;
         }
     },
-    /** The other agents answer it soon. */
+    /** Prefers agents with a low round-trip time to their peers. */
     LATENCY {
         @Override
         int score(AgentCondition condition) {
@@ -17,7 +17,7 @@ public enum Criterion {
         }
     };
 
-    /** The best score. */
+    /** The maximum score. */
     public static final int BEST = 1_000;
 
     abstract int score(AgentCondition condition);

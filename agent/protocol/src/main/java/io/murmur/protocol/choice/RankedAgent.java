@@ -10,44 +10,45 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent that may be chosen, and why.
+ * A candidate and its score.
  *
- * @param condition what it tells of itself; null if it tells nothing, and then each criterion gives it 0
- * @param score the mean of the scores by their weights
- * @param chance decides between equals
+ * @param condition its published condition; null if it has none, which scores 0 on every criterion
+ * @param score the weighted mean of the criterion scores
+ * @param tieBreak the rendezvous hash that orders equal scores
  */
-public record RankedAgent(Member member, @Nullable AgentCondition condition, int score, long chance) {
+public record RankedAgent(Member member, @Nullable AgentCondition condition, int score, long tieBreak) {
     private static final List<Criterion> CRITERIA = List.of(Criterion.values());
 
-    /** The best first. */
     static final Comparator<RankedAgent> BEST_FIRST = (one, other) -> {
         int byScore = Integer.compare(other.score, one.score);
-        int byChance = byScore != 0 ? byScore : Long.compareUnsigned(other.chance, one.chance);
-        return byChance != 0 ? byChance : Long.compareUnsigned(one.member.id(), other.member.id());
+        int byTieBreak = byScore != 0 ? byScore : Long.compareUnsigned(other.tieBreak, one.tieBreak);
+        return byTieBreak != 0 ? byTieBreak : Long.compareUnsigned(one.member.id(), other.member.id());
     };
 
-    /** @param weights of the criteria that matter */
     static RankedAgent of(
             Member member, @Nullable AgentCondition condition, Map<Criterion, Integer> weights, long seed) {
         int sum = 0;
-        int all = 0;
+        int totalWeight = 0;
         for (Criterion criterion : CRITERIA) {
             int weight = weights.getOrDefault(criterion, 0);
             sum += weight == 0 ? 0 : weight * score(criterion, condition);
-            all += weight;
+            totalWeight += weight;
         }
         return new RankedAgent(
-                member, condition, all == 0 ? 0 : sum / all, SplitMix64.next(seed ^ SplitMix64.next(member.id())));
+                member,
+                condition,
+                totalWeight == 0 ? 0 : sum / totalWeight,
+                SplitMix64.next(seed ^ SplitMix64.next(member.id())));
     }
 
     private static int score(Criterion criterion, @Nullable AgentCondition condition) {
         return condition == null ? 0 : criterion.score(condition);
     }
 
-    /** Returns the score by each criterion of a wish. */
-    public SortedMap<Criterion, Integer> scores(ChoiceWish wish) {
+    /** Returns the score for each criterion of a request. */
+    public SortedMap<Criterion, Integer> scores(ChoiceWish request) {
         SortedMap<Criterion, Integer> scores = new TreeMap<>();
-        wish.weights().keySet().forEach(criterion -> scores.put(criterion, score(criterion, condition)));
+        request.weights().keySet().forEach(criterion -> scores.put(criterion, score(criterion, condition)));
         return scores;
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Chooses agents for a task. The choice is a function of the members and of what the state says of them, so all agents that
- * hold the same make the same one.
+ * Selection of agents for a task by load, latency and zone. The result depends only on the members and their published
+ * conditions, so agents with the same state select the same agents.
  */
 @NullMarked
 package io.murmur.protocol.choice;

@@ -7,57 +7,56 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ends of keys that an agent knows of. Each reader asks it whether an entry is still there. It is immutable, so any
- * thread may do so, and without keys that end it is one empty object for all.
+ * The expiries that an agent knows of. Readers consult it to hide expired entries. Immutable and thread-safe; agents
+ * without expiring keys share {@link #NONE}.
  */
 public final class KeyEnds {
-    /** Knows of no end. */
+    /** The empty index. */
     public static final KeyEnds NONE = new KeyEnds(Trie.empty());
 
-    private final Trie<KeyEnd> ends;
+    private final Trie<KeyExpiry> expiries;
 
-    private KeyEnds(Trie<KeyEnd> ends) {
-        this.ends = ends;
+    private KeyEnds(Trie<KeyExpiry> expiries) {
+        this.expiries = expiries;
     }
 
-    /** Returns whether an entry has ended. Then the agent still holds it, but must not show it. */
+    /** Returns whether an entry has expired. It is still stored, but must not be shown to readers. */
     public boolean hide(Entry entry) {
-        KeyEnd end = of(entry);
-        return end != null && end.isOver();
+        KeyExpiry expiry = of(entry);
+        return expiry != null && expiry.isExpired();
     }
 
-    /** Returns when an entry ends, in Unix milliseconds; 0 if no time is set for it. */
+    /** Returns an entry's expiry time in Unix milliseconds, or 0 if it has no TTL. */
     public long endMillis(Entry entry) {
-        KeyEnd end = of(entry);
-        return end == null ? 0 : end.endMillis();
+        KeyExpiry expiry = of(entry);
+        return expiry == null ? 0 : expiry.expiryMillis();
     }
 
-    /** Returns whether an entry is there only while its owner is a live member. */
+    /** Returns whether an entry is visible only while its owner is a live member. */
     public boolean isAsOwner(Entry entry) {
-        KeyEnd end = of(entry);
-        return end != null && end.asOwner();
+        KeyExpiry expiry = of(entry);
+        return expiry != null && expiry.withOwner();
     }
 
-    /** Returns how many there are. */
     public int size() {
-        return ends.size();
+        return expiries.size();
     }
 
-    private @Nullable KeyEnd of(Entry entry) {
-        KeyEnd end = ends.size() == 0 ? null : at(KeyEnd.key(entry.key(), entry.owner()));
-        return end == null ? null : end.about(entry);
+    private @Nullable KeyExpiry of(Entry entry) {
+        KeyExpiry expiry = expiries.size() == 0 ? null : at(KeyExpiry.key(entry.key(), entry.owner()));
+        return expiry == null ? null : expiry.applyingTo(entry);
     }
 
     @Nullable
-    KeyEnd at(Hash key) {
-        return ends.get(key);
+    KeyExpiry at(Hash key) {
+        return expiries.get(key);
     }
 
-    KeyEnds with(KeyEnd end) {
-        return new KeyEnds(ends.put(end));
+    KeyEnds with(KeyExpiry expiry) {
+        return new KeyEnds(expiries.put(expiry));
     }
 
     KeyEnds without(Hash key) {
-        return ends.size() == 0 ? this : new KeyEnds(ends.update(List.of(), List.of(key)));
+        return expiries.size() == 0 ? this : new KeyEnds(expiries.update(List.of(), List.of(key)));
     }
 }

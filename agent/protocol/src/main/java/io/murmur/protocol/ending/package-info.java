@@ -1,10 +1,10 @@
 /**
- * Keys that end by themselves, at a time or with the agent that wrote them.
+ * Expiring keys, which have a TTL or last only as long as their owner.
  *
- * <p>An entry cannot say when it ends, because earlier releases would refuse it. So its writer writes a second entry, an
- * {@link io.murmur.protocol.ending.EndNote}, under a key of its own. {@link io.murmur.protocol.ending.KeyEnds} is what an
- * agent knows from such notes, and hides the keys that have ended. {@link io.murmur.protocol.ending.EndingKeys} watches
- * the time and the members, and deletes the keys later.
+ * <p>An entry has no expiry field, because agents of release 0.1 would reject it. The writer therefore adds a second
+ * entry, an {@link io.murmur.protocol.ending.EndNote}, under a key that it owns.
+ * {@link io.murmur.protocol.ending.KeyEnds} indexes these records so that readers can hide expired keys.
+ * {@link io.murmur.protocol.ending.KeyExpirer} tracks time and membership, and eventually deletes the keys.
  */
 @NullMarked
 package io.murmur.protocol.ending;

@@ -6,18 +6,18 @@ import io.murmur.protocol.state.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which of the entries that an agent learns are events for it. An agent learns each entry once. After a start it may
- * learn old ones again, or for the first time, so events from before its start are none for it.
+ * Extracts the events addressed to an agent from the entries that it applies. A running agent applies each entry once,
+ * but may receive old entries after it starts, so events older than the start are skipped.
  *
- * @param sinceMillis when the agent started, by its wall clock
+ * @param sinceMillis the agent's start time by its wall clock
  */
 public record EventInbox(Member self, long sinceMillis, Audience.Tags tags) {
-    /** Returns the event that an entry tells. Null if it tells none to this agent. */
-    public @Nullable SwarmEvent read(Entry learnt) {
-        if (!EventRing.holds(learnt) || Version.millis(learnt.version()) < sinceMillis) {
+    /** Returns the event in an entry, or null if there is none for this agent. */
+    public @Nullable SwarmEvent read(Entry applied) {
+        if (!EventRing.isEvent(applied) || Version.millis(applied.version()) < sinceMillis) {
             return null;
         }
-        SwarmEvent event = SwarmEvent.decode(learnt.value());
+        SwarmEvent event = SwarmEvent.decode(applied.value());
         return event != null && event.audience().includes(self, tags) ? event : null;
     }
 }

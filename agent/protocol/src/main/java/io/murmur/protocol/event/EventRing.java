@@ -15,14 +15,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The keys under which an agent tells its events. It writes the one that it has not written for the longest, and only after
- * that one has had time to reach all others. So the ring bounds both what the state keeps and how fast an agent may tell.
+ * The ring of keys under which an agent publishes its events. Each event overwrites the oldest one, but only after that
+ * has had time to reach every agent. The ring therefore bounds both storage and the event rate.
  */
 public final class EventRing {
-    /** The keys of an agent. */
+    /** The number of keys per agent. */
     public static final int PLACES = 16;
 
-    /** An event rests for so many gossip intervals before another one replaces it. */
+    /** The number of gossip intervals before an event may be overwritten. */
     public static final int REST_INTERVALS = 10;
 
     private static final byte[] NAME = (OwnedName.RESERVED + "event/").getBytes(StandardCharsets.UTF_8);
@@ -30,38 +30,38 @@ public final class EventRing {
     private EventRing() {}
 
     /**
-     * The place for an agent's next event.
+     * The slot for an agent's next event.
      *
-     * @param waitMillis how long the event there still rests; 0 or less if it may be replaced
+     * @param waitMillis the time until it may be overwritten; 0 or less if it is available
      */
     public record Turn(Bytes key, long waitMillis) {}
 
-    /** Returns the place for the next event of an agent. */
-    public static Turn next(State state, Writer agent, long nowMillis, long restMillis, Hasher hasher) {
+    /** Returns the slot for an agent's next event. */
+    public static Turn next(State state, Writer agent, long nowMillis, long holdMillis, Hasher hasher) {
         byte[] oldest = key(agent, 0);
         long since = Long.MAX_VALUE;
-        for (int place = 0; place < PLACES && since > Version.NEVER; place++) {
-            byte[] key = key(agent, place);
-            Entry told = state.get(Scope.SWARM, key, hasher);
-            long version = told == null ? Version.NEVER : told.version();
+        for (int slot = 0; slot < PLACES && since > Version.NEVER; slot++) {
+            byte[] key = key(agent, slot);
+            Entry published = state.get(Scope.SWARM, key, hasher);
+            long version = published == null ? Version.NEVER : published.version();
             if (version < since) {
                 since = version;
                 oldest = key;
             }
         }
-        // a clock that was set back must not keep the agent silent for longer than the rest
-        long wait = Math.min(restMillis, Version.millis(since) + restMillis - nowMillis);
+        // if the clock was stepped back, still wait no longer than the hold time
+        long wait = Math.min(holdMillis, Version.millis(since) + holdMillis - nowMillis);
         return new Turn(Bytes.of(oldest), since == Version.NEVER ? 0 : wait);
     }
 
-    static byte[] key(Writer agent, int place) {
+    static byte[] key(Writer agent, int slot) {
         byte[] name = Arrays.copyOf(NAME, NAME.length + 1);
-        name[NAME.length] = (byte) Character.forDigit(place, PLACES);
+        name[NAME.length] = (byte) Character.forDigit(slot, PLACES);
         return OwnedName.of(List.of(agent), name).key();
     }
 
-    /** Returns whether an entry is in the ring of the agent that owns its key. */
-    public static boolean holds(Entry entry) {
+    /** Returns whether an entry occupies a slot of an event ring. */
+    public static boolean isEvent(Entry entry) {
         int end = OwnedKey.PREFIX_BYTES + NAME.length;
         if (entry.keyLength() != end + 1 || entry.kind() != Kind.INLINE || entry.scope() != Scope.SWARM) {
             return false;

@@ -1,38 +1,39 @@
 package io.murmur.protocol.event;
 
 import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
 
 /**
- * What turns an event into a query.
+ * The fields that turn an event into a query.
  *
- * @param asker where the answers go. The agents that answer may not know the asker, since it may be in another group
- * @param number tells the query from others; drawn at random
- * @param withinMillis how long the asker waits for answers
- * @param oneOf 1 if all agents are to answer, 10 if a tenth of them is. So an asker in a large swarm is not flooded
+ * @param asker the address for responses; responders in other groups do not have the requester in their rosters
+ * @param number a random query id
+ * @param withinMillis how long the requester waits for responses
+ * @param oneIn one in this many agents responds, so that a large swarm does not flood the requester; 1 for all
  */
-public record Inquiry(Address asker, long number, int withinMillis, int oneOf) {
-    /** The first 64 bits of the names of all answers. No content has such a hash but by a chance of 2^-64. */
+public record Inquiry(Address asker, long number, int withinMillis, int oneIn) {
+    /** The first 64 bits of every response id. A content hash has this prefix with probability 2^-64. */
     private static final long MARK = 0x416E737765722121L;
 
     public Inquiry {
-        if (withinMillis < 1 || oneOf < 1) {
-            throw new IllegalArgumentException("an inquiry within " + withinMillis + " ms of one of " + oneOf);
+        if (withinMillis < 1 || oneIn < 1) {
+            throw new IllegalArgumentException("invalid query: timeout " + withinMillis + " ms, sample 1 in " + oneIn);
         }
     }
 
-    /** Returns whether an agent is to answer. */
+    /** Returns whether an agent is in the sample that responds. */
     public boolean asks(long agent) {
-        return Long.remainderUnsigned(Long.rotateLeft(agent * 0x9E3779B97F4A7C15L, 32) ^ number, oneOf) == 0;
+        return Long.remainderUnsigned(Long.rotateLeft(agent * SplitMix64.GAMMA, 32) ^ number, oneIn) == 0;
     }
 
-    /** Returns what stands for the answer of an agent where contents are named by their hashes. */
+    /** Returns the id of an agent's response, which is used in place of a content hash. */
     public Hash answerOf(long agent) {
         return Hash.of(MARK, number, agent, 0);
     }
 
-    /** Returns whether a content is the answer to a query. */
-    public static boolean isAnswer(Hash content) {
+    /** Returns whether a content hash is a response id. */
+    public static boolean isResponse(Hash content) {
         return content.prefix() == MARK;
     }
 }

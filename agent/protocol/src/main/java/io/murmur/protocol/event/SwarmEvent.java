@@ -10,62 +10,62 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that an application tells others once. {@code docs/internals/protocol/events.md} has its encoding.
+ * A one-off application broadcast. {@code docs/internals/protocol/events.md} specifies its encoding.
  *
- * @param name says what it is about; 1 to {@value #NAME_BYTES_MAX} bytes of UTF-8 without control characters
- * @param inquiry the answers that are wanted; null if it is no query
+ * @param name 1 to {@value #NAME_BYTES_MAX} bytes of UTF-8 without control characters
+ * @param inquiry how to respond; null unless the event is a query
  */
 public record SwarmEvent(
         String name,
         Bytes payload,
         Audience audience,
         @Nullable Inquiry inquiry) {
-    /** The longest name, in bytes. */
+    /** The maximum length of a name, in bytes. */
     public static final int NAME_BYTES_MAX = 64;
 
-    /** The longest payload, in bytes. An event fits one datagram with it. */
+    /** The maximum length of a payload, in bytes, chosen so that an event fits in one datagram. */
     public static final int PAYLOAD_BYTES_MAX = 512;
 
     private static final byte EVENT = 1;
     private static final byte QUERY = 2;
-    private static final int INQUIRY_BYTES = Address.BYTES + Long.BYTES + 2 * Integer.BYTES;
+    private static final int QUERY_BYTES = Address.BYTES + Long.BYTES + 2 * Integer.BYTES;
 
     public SwarmEvent {
         if (!isName(name)) {
-            throw new IllegalArgumentException("no name of an event: " + name);
+            throw new IllegalArgumentException("invalid event name: " + name);
         }
         if (payload.length() > PAYLOAD_BYTES_MAX) {
-            throw new IllegalArgumentException("an event that is too long: " + name);
+            throw new IllegalArgumentException("event payload is too large: " + name);
         }
     }
 
-    /** Returns whether a text can name an event. */
+    /** Returns whether a string is a valid event name. */
     public static boolean isName(String text) {
         return !text.isEmpty()
                 && utf8(text).length <= NAME_BYTES_MAX
                 && text.chars().noneMatch(Character::isISOControl);
     }
 
-    /** Returns the value of the entry that tells this event. */
+    /** Returns the value of the entry that carries this event. */
     public byte[] encode() {
         byte[] named = utf8(name);
         byte[] zone = utf8(audience.zone().label());
         byte[] where = utf8(audience.where());
         int length = 4 + named.length + zone.length + where.length + payload.length();
-        ByteBuffer to = ByteBuffer.allocate(length + (inquiry == null ? 0 : INQUIRY_BYTES));
+        ByteBuffer to = ByteBuffer.allocate(length + (inquiry == null ? 0 : QUERY_BYTES));
         to.put(inquiry == null ? EVENT : QUERY);
         for (byte[] text : new byte[][] {named, zone, where}) {
             to.put((byte) text.length).put(text);
         }
         if (inquiry != null) {
-            Address asker = inquiry.asker();
-            to.putLong(asker.high()).putLong(asker.low()).putShort((short) asker.port());
-            to.putLong(inquiry.number()).putInt(inquiry.withinMillis()).putInt(inquiry.oneOf());
+            Address requester = inquiry.asker();
+            to.putLong(requester.high()).putLong(requester.low()).putShort((short) requester.port());
+            to.putLong(inquiry.number()).putInt(inquiry.withinMillis()).putInt(inquiry.oneIn());
         }
         return to.put(payload.toArray()).array();
     }
 
-    /** Reads the value of an entry. Returns null if it tells no event that this release knows. */
+    /** Decodes an entry's value. Returns null if it is malformed or of an unknown kind. */
     public static @Nullable SwarmEvent decode(byte[] value) {
         try {
             ByteBuffer from = ByteBuffer.wrap(value);
@@ -75,7 +75,7 @@ public record SwarmEvent(
             }
             String name = text(from);
             Audience audience = new Audience(new Zone(text(from)), text(from));
-            Inquiry inquiry = kind == EVENT ? null : inquiry(from);
+            Inquiry inquiry = kind == EVENT ? null : readQuery(from);
             Bytes payload = Bytes.of(Arrays.copyOfRange(value, from.position(), value.length));
             return new SwarmEvent(name, payload, audience, inquiry);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
@@ -83,9 +83,9 @@ public record SwarmEvent(
         }
     }
 
-    private static Inquiry inquiry(ByteBuffer from) {
-        Address asker = new Address(from.getLong(), from.getLong(), from.getShort() & 0xFFFF);
-        return new Inquiry(asker, from.getLong(), from.getInt(), from.getInt());
+    private static Inquiry readQuery(ByteBuffer from) {
+        Address requester = new Address(from.getLong(), from.getLong(), from.getShort() & 0xFFFF);
+        return new Inquiry(requester, from.getLong(), from.getInt(), from.getInt());
     }
 
     private static String text(ByteBuffer from) {

@@ -1,6 +1,6 @@
 /**
- * What applications tell each other once: events, and queries that want an answer. Both travel as entries. Each agent writes
- * its own into a small ring of keys, one after another, so that they stay few and leave no tombstones.
+ * Application events and queries. Both are replicated as entries. Each agent writes them to a small ring of keys, which
+ * bounds their number and leaves no tombstones.
  */
 @NullMarked
 package io.murmur.protocol.event;

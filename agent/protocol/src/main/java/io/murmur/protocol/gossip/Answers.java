@@ -13,60 +13,60 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers to the queries of applications. They go straight to the asker, in messages that agents of all releases can read: as a
- * content that nobody has asked for yet. If an answer got lost, the asker fetches it.
+ * Sends and receives responses to application queries. A response goes directly to the requester as an unsolicited
+ * {@link Message.Chunk}, which every release can parse. If it is lost, the requester fetches it.
  */
 public final class Answers {
-    /** The longest answer, in bytes. It fits one datagram. */
+    /** The maximum length of a response, in bytes, chosen to fit in one datagram. */
     public static final int BYTES_MAX = 900;
 
-    /** The latest answers of an agent, which it tells again when it is asked. */
-    private static final int KEPT_MAX = 16;
+    /** The number of recent responses retained for retransmission. */
+    private static final int RECENT_MAX = 16;
 
     private final AgentContext local;
-    private final Deque<Message.Chunk> kept = new ArrayDeque<>();
+    private final Deque<Message.Chunk> recent = new ArrayDeque<>();
 
     /**
-     * An agent answered a query of this one.
+     * A response to one of this agent's queries arrived.
      *
-     * @param answer as {@link Inquiry#answerOf} names it
+     * @param id the id from {@link Inquiry#answerOf}
      */
-    public record Arrived(Hash answer, long from, Bytes bytes) implements Event.Extended {}
+    public record Arrived(Hash id, long from, Bytes bytes) implements Event.Extended {}
 
     Answers(AgentContext local) {
         this.local = local;
     }
 
-    /** Answers a query. The answer has 1 to {@value #BYTES_MAX} bytes. */
-    public void tell(Inquiry inquiry, Bytes answer) {
-        Message.Chunk message = new Message.Chunk(inquiry.answerOf(local.id()), answer.length(), 0, answer);
-        if (kept.size() == KEPT_MAX) {
-            kept.removeFirst();
+    /** Responds to a query with 1 to {@value #BYTES_MAX} bytes. */
+    public void respond(Inquiry query, Bytes response) {
+        Message.Chunk message = new Message.Chunk(query.answerOf(local.id()), response.length(), 0, response);
+        if (recent.size() == RECENT_MAX) {
+            recent.removeFirst();
         }
-        kept.addLast(message);
-        local.send(inquiry.asker(), message, Scope.SWARM);
+        recent.addLast(message);
+        local.send(query.asker(), message, Scope.SWARM);
     }
 
-    /** Returns an answer that this agent gave lately, or null. */
+    /** Returns one of this agent's recent responses, or null. */
     @Nullable
     Bytes find(Hash name) {
-        for (Message.Chunk answer : kept) {
-            if (answer.content().equals(name)) {
-                return answer.part();
+        for (Message.Chunk chunk : recent) {
+            if (chunk.content().equals(name)) {
+                return chunk.part();
             }
         }
         return null;
     }
 
-    /** Asks a member again for its answer. */
-    public void remind(Address member, Hash answer) {
-        local.send(member, new Message.Fetch(answer, 0));
+    /** Asks a member to resend its response. */
+    public void request(Address member, Hash responseId) {
+        local.send(member, new Message.Fetch(responseId, 0));
     }
 
-    /** Takes what another agent answers. It may also say that it has no answer. */
-    static void take(AgentContext local, Message.Chunk answer, long from) {
-        if (answer.total() > 0 && answer.part().length() == answer.total()) {
-            local.observe(new Arrived(answer.content(), from, answer.part()));
+    /** Handles a response. An empty chunk means that the sender has none. */
+    static void onResponse(AgentContext local, Message.Chunk chunk, long from) {
+        if (chunk.total() > 0 && chunk.part().length() == chunk.total()) {
+            local.observe(new Arrived(chunk.content(), from, chunk.part()));
         }
     }
 }

@@ -18,41 +18,41 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches values that travel by reference. Their entry carries only a hash. An agent that needs the bytes asks the
- * owner or another member for them, and checks them against the hash. The host stores them. A few are fetched at a
- * time, the others when the application asks for them.
+ * Fetches large values, whose entries carry only a hash and a length. The bytes are requested from the owner or another
+ * member, verified against the hash, and stored by the host. Concurrent fetches are bounded; a value that is skipped is
+ * fetched when the application reads it.
  */
 public final class ContentFetcher {
     private static final int OPEN_MAX = 16;
-    /** The most turns to another peer without any progress. Every second turn goes to the owner. */
-    private static final int TURNS_MAX = 12;
+    /** The maximum number of failovers without progress. Every second one goes to the owner. */
+    private static final int FAILOVERS_MAX = 12;
 
     private final AgentContext local;
     private final GossipSettings settings;
     private List<Fetch> fetches = List.of();
-    private @Nullable Answers answers;
+    private @Nullable Answers responses;
 
     private static final class Fetch {
         final Hash content;
         final long owner;
-        Assembly assembly;
+        Reassembly assembly;
         Address from;
-        int turns;
+        int failovers;
         int furthest;
-        boolean asked;
+        boolean requested;
 
-        Fetch(Hash content, long owner, Assembly assembly, Address from) {
+        Fetch(Hash content, long owner, Reassembly assembly, Address from) {
             this.content = content;
             this.owner = owner;
             this.assembly = assembly;
             this.from = from;
         }
 
-        /** Resets the turns if the fetch got further than ever before. A new beginning does not count as progress. */
-        void took() {
+        /** Resets the failover count if the fetch got further than ever before. Data received again does not count. */
+        void recordProgress() {
             if (assembly.received() > furthest) {
                 furthest = assembly.received();
-                turns = 0;
+                failovers = 0;
             }
         }
     }
@@ -62,7 +62,7 @@ public final class ContentFetcher {
         this.settings = settings;
     }
 
-    /** Fetches the content of a new entry at once, if it is short enough for the settings. */
+    /** Starts fetching a new entry's large value, if it is within the size limit for eager fetches. */
     void applied(Entry entry) {
         if (entry.kind() == Kind.REFERENCE && entry.referenceBytes() <= settings.contentBytesMax()) {
             fetch(entry);
@@ -70,16 +70,16 @@ public final class ContentFetcher {
     }
 
     /**
-     * Fetches the content of a reference. The host observes the end as {@link Event.ContentFetched} or
+     * Fetches the value that an entry refers to. The result is reported as {@link Event.ContentFetched} or
      * {@link Event.ContentMissing}.
      *
-     * @return false if too many are being fetched, or if the content is too long
+     * @return false if too many fetches are in flight, the value is too large, or there is no peer
      */
     public boolean fetch(Entry entry) {
         return fetch(entry.reference(), entry.referenceBytes(), entry.owner());
     }
 
-    /** Fetches the public key of an agent as {@link PublicKeyContent}. The end is observed in the same way. */
+    /** Fetches an agent's public key, like {@link #fetch(Entry)}. See {@link PublicKeyContent}. */
     public boolean fetchKey(long agent) {
         return fetch(PublicKeyContent.of(agent), PublicKeyContent.BYTES, agent);
     }
@@ -91,8 +91,8 @@ public final class ContentFetcher {
         if (fetches.size() >= OPEN_MAX || bytes > DatagramLayout.TOTAL_MAX) {
             return false;
         }
-        Assembly assembly = new Assembly((int) bytes, Assembly.WINDOW, local.nowNanos());
-        Address from = ownerOrSomebody(owner);
+        Reassembly assembly = new Reassembly((int) bytes, Reassembly.WINDOW, local.nowNanos());
+        Address from = ownerOrRandomPeer(owner);
         if (from == null) {
             return false;
         }
@@ -103,24 +103,20 @@ public final class ContentFetcher {
         return true;
     }
 
-    /** Returns what answers the queries of others. */
-    public Answers answers() {
-        Answers known = answers;
+    public Answers responses() {
+        Answers known = responses;
         if (known == null) {
             known = new Answers(local);
-            answers = known;
+            responses = known;
         }
         return known;
     }
 
     private @Nullable Bytes content(Hash name) {
-        return answers != null && Inquiry.isAnswer(name) ? answers.find(name) : local.content(name);
+        return responses != null && Inquiry.isResponse(name) ? responses.find(name) : local.content(name);
     }
 
-    /**
-     * Answers a peer that asks for a part of a content. The peer gets a window of parts, or as many as may still be
-     * sent, and asks again for the rest.
-     */
+    /** Responds with one window of chunks, or as many as the send budget allows. The peer requests the rest. */
     public void serve(Message.Fetch message, Reply reply) {
         Bytes content = content(message.content());
         if (content == null || message.offset() >= content.length()) {
@@ -128,35 +124,33 @@ public final class ContentFetcher {
             return;
         }
         int at = message.offset();
-        for (int sent = 0; at < content.length() && sent < Assembly.WINDOW && reply.carries(); sent++) {
-            Bytes part = content.part(at, Math.min(Assembly.PART_BYTES, content.length() - at));
+        for (int sent = 0; at < content.length() && sent < Reassembly.WINDOW && reply.acceptsEntries(); sent++) {
+            Bytes part = content.part(at, Math.min(Reassembly.PART_BYTES, content.length() - at));
             reply.say(new Message.Chunk(message.content(), content.length(), at, part));
             at += part.length();
         }
     }
 
-    /** Takes a part of a content, or the answer that a peer does not have it. */
-    public void take(Message.Chunk message, Reply reply) {
+    /** Handles a chunk, which is empty if the peer does not have the content. */
+    public void onChunk(Message.Chunk message, Reply reply) {
         Fetch fetch = find(message.content());
         if (fetch == null || !fetch.from.equals(reply.to())) {
             return;
         }
         if (message.total() != fetch.assembly.total()) {
-            turnToAnother(fetch);
+            failOver(fetch);
             return;
         }
-        if (fetch.assembly.take(message.offset(), message.part(), local.nowNanos())) {
+        if (fetch.assembly.accept(message.offset(), message.part(), local.nowNanos())) {
             reply.say(new Message.Fetch(fetch.content, fetch.assembly.received()));
         }
-        fetch.took();
-        if (fetch.assembly.whole()) {
+        fetch.recordProgress();
+        if (fetch.assembly.isComplete()) {
             finish(fetch);
         }
     }
 
-    /**
-     * Ends a fetch if the bytes match the hash. Otherwise it drops them, and asks another member from the beginning.
-     */
+    /** Completes a fetch if the bytes match the hash. Otherwise discards them and starts over with another peer. */
     private void finish(Fetch fetch) {
         Bytes bytes = fetch.assembly.bytes();
         byte[] array = bytes.toArray();
@@ -166,53 +160,53 @@ public final class ContentFetcher {
             fetches.remove(fetch);
             local.observe(new Event.ContentFetched(fetch.content, bytes));
         } else {
-            fetch.assembly = new Assembly(array.length, Assembly.WINDOW, local.nowNanos());
-            turnToAnother(fetch);
+            fetch.assembly = new Reassembly(array.length, Reassembly.WINDOW, local.nowNanos());
+            failOver(fetch);
         }
     }
 
-    /** Asks another peer for each content that made no progress. */
-    void refresh() {
+    /** Fails over every fetch that has stalled. */
+    void retryStalled() {
         for (Fetch fetch : List.copyOf(fetches)) {
             if (fetch.assembly.stalled(local.nowNanos(), settings.intervalNanos())) {
-                turnToAnother(fetch);
+                failOver(fetch);
             }
         }
     }
 
-    /** Sends the questions that came up during the current input. */
-    public void ask() {
+    /** Sends the requests that were queued during the current input. */
+    public void sendRequests() {
         for (int i = 0; i < fetches.size(); i++) {
             Fetch fetch = fetches.get(i);
-            if (!fetch.asked) {
-                fetch.asked = true;
+            if (!fetch.requested) {
+                fetch.requested = true;
                 local.send(fetch.from, new Message.Fetch(fetch.content, fetch.assembly.received()));
             }
         }
     }
 
-    private void turnToAnother(Fetch fetch) {
-        Address next = fetch.turns % 2 == 0 ? somebody() : ownerOrSomebody(fetch.owner);
-        if (fetch.turns++ >= TURNS_MAX || next == null) {
+    private void failOver(Fetch fetch) {
+        Address next = fetch.failovers % 2 == 0 ? randomPeer() : ownerOrRandomPeer(fetch.owner);
+        if (fetch.failovers++ >= FAILOVERS_MAX || next == null) {
             fetches.remove(fetch);
             local.observe(new Event.ContentMissing(fetch.content));
             return;
         }
         fetch.from = next;
-        fetch.asked = false;
+        fetch.requested = false;
     }
 
-    /** Returns whether a content is being fetched. */
+    /** Returns whether any fetch is in flight. */
     boolean busy() {
         return !fetches.isEmpty();
     }
 
-    private @Nullable Address ownerOrSomebody(long id) {
+    private @Nullable Address ownerOrRandomPeer(long id) {
         Member owner = id == local.id() ? null : local.roster().find(id);
-        return owner != null && owner.status().live() ? owner.address() : somebody();
+        return owner != null && owner.status().live() ? owner.address() : randomPeer();
     }
 
-    private @Nullable Address somebody() {
+    private @Nullable Address randomPeer() {
         Member peer = local.randomPeer();
         return peer == null ? null : peer.address();
     }

@@ -7,9 +7,8 @@ import io.murmur.protocol.state.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates how far the swarm agrees on a key. Every gossip exchange is a sample: a peer with the same root holds what
- * this agent held at that time. The share of the peers met lately that hold an entry estimates the share of all. Its
- * standard error is at most 1 / (2 sqrt(samples)).
+ * Estimates the fraction of the group that has an entry. Every gossip exchange is a sample: a peer with an equal root
+ * has everything that this agent had at that time. The standard error is at most 1 / (2 sqrt(samples)).
  */
 public final class Convergence {
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -17,8 +16,8 @@ public final class Convergence {
 
     private final long[] peers;
     private final long[] seenNanos;
-    /** Until when the peer is known to hold this agent's entries, or {@code Long.MIN_VALUE}. */
-    private final long[] heldNanos;
+    /** When each peer's root last matched, or {@code Long.MIN_VALUE}. */
+    private final long[] matchedNanos;
 
     private final long[] recentKeys = new long[RECENT];
     private final long[] recentNanos = new long[RECENT];
@@ -29,39 +28,38 @@ public final class Convergence {
     Convergence(int samplesMax) {
         peers = new long[samplesMax];
         seenNanos = new long[samplesMax];
-        heldNanos = new long[samplesMax];
+        matchedNanos = new long[samplesMax];
     }
 
     /**
-     * An estimate of how far the swarm agrees on an entry.
+     * A convergence estimate for one entry.
      *
-     * @param share the estimated share of live agents that hold the entry, 0..1; it is 1 for an agent that is alone
-     * @param samples the number of peers that the estimate rests on
+     * @param share the estimated fraction of live agents that have the entry, 0..1; 1 for an agent without peers
+     * @param samples the number of peers sampled
      * @param ageNanos the time since the entry was written
      */
     public record Estimate(double share, int samples, long ageNanos) {}
 
     /**
-     * Returns the estimate for an entry that this agent holds. It reaches 1 only when all samples hold the entry, or
-     * all peers if there are fewer. Until then one more peer counts as lacking it: an agent tells each peer that it
-     * meets, so those it has not met are not like the others.
+     * Returns the estimate for a stored entry. Until the sample is full or covers all peers, one extra peer is counted
+     * as lacking the entry. This corrects a bias: contacting a peer also delivers the entry to it.
      *
-     * @param roster tells which of the peers are still there
-     * @param peersLive the number of live members beside this agent
+     * @param roster used to exclude peers that are no longer live
+     * @param peersLive the number of live members other than this agent
      */
     public Estimate of(Entry entry, long nowNanos, Roster roster, int peersLive) {
         long since = appliedNanos(entry.key().prefix());
         int met = 0;
-        int holding = 0;
+        int matched = 0;
         for (int i = 0; i < samples; i++) {
             if (seenNanos[i] > since && isLive(roster.find(peers[i]))) {
                 met++;
-                holding += heldNanos[i] > since ? 1 : 0;
+                matched += matchedNanos[i] > since ? 1 : 0;
             }
         }
         long age = Math.max(0, nowNanos - Version.millis(entry.version()) * NANOS_PER_MILLI);
         int counted = met < Math.min(peersLive, peers.length) ? met + 1 : met;
-        return new Estimate(peersLive == 0 ? 1 : (double) holding / Math.max(1, counted), met, age);
+        return new Estimate(peersLive == 0 ? 1 : (double) matched / Math.max(1, counted), met, age);
     }
 
     private static boolean isLive(@Nullable Member member) {
@@ -69,42 +67,41 @@ public final class Convergence {
     }
 
     void applied(Entry entry, long nowNanos) {
-        int place = (int) (recent++ % RECENT);
-        recentKeys[place] = entry.key().prefix();
-        recentNanos[place] = nowNanos;
+        int slot = (int) (recent++ % RECENT);
+        recentKeys[slot] = entry.key().prefix();
+        recentNanos[slot] = nowNanos;
     }
 
-    void met(long peer, boolean same, long nowNanos) {
-        int place = placeOf(peer);
-        seenNanos[place] = nowNanos;
+    void sample(long peer, boolean same, long nowNanos) {
+        int slot = slotOf(peer);
+        seenNanos[slot] = nowNanos;
         if (same) {
-            heldNanos[place] = nowNanos;
+            matchedNanos[slot] = nowNanos;
         }
     }
 
-    private int placeOf(long peer) {
+    private int slotOf(long peer) {
         for (int i = 0; i < samples; i++) {
             if (peers[i] == peer) {
                 return i;
             }
         }
-        int place = next;
+        int slot = next;
         next = (next + 1) % peers.length;
-        samples = Math.max(samples, place + 1);
-        peers[place] = peer;
-        heldNanos[place] = Long.MIN_VALUE;
-        return place;
+        samples = Math.max(samples, slot + 1);
+        peers[slot] = peer;
+        matchedNanos[slot] = Long.MIN_VALUE;
+        return slot;
     }
 
     /**
-     * Returns the latest time at which this agent can have merged the entry. It is before all samples for an entry that
-     * the agent held from the start.
+     * Returns an upper bound on when the entry was applied. For an entry of the initial state it precedes all samples.
      */
     private long appliedNanos(long key) {
         for (int back = 1; back <= Math.min(recent, RECENT); back++) {
-            int place = (int) ((recent - back) % RECENT);
-            if (recentKeys[place] == key) {
-                return recentNanos[place];
+            int slot = (int) ((recent - back) % RECENT);
+            if (recentKeys[slot] == key) {
+                return recentNanos[slot];
             }
         }
         return recent > RECENT ? recentNanos[(int) (recent % RECENT)] : Long.MIN_VALUE;

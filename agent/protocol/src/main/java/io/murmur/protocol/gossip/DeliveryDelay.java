@@ -4,18 +4,17 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.state.Version;
 
 /**
- * Measures how old news is when it comes straight from its writer. The delay grows under load, when datagrams wait at
- * busy agents. In a small swarm writers tell all others themselves, so an entry younger than this delay is still on its
- * way, and a repair would only send it twice. A clock that is behind looks like a longer delay, and has the same
- * effect.
+ * Measures the age of entries that arrive directly from their writer. The delay grows under load, as datagrams queue at
+ * busy agents. In a small swarm a writer pushes to every member, so an entry younger than this delay is still in flight
+ * and a repair would only duplicate it. Clock skew is indistinguishable from delay, and has the same effect.
  *
- * <p>The longest delay of the last two windows counts. A window lasts a few gossip intervals.
+ * <p>The estimate is the maximum over the current and the previous window.
  */
 final class DeliveryDelay {
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    /** The length of a window in gossip intervals. */
+    /** The length of a window, in gossip intervals. */
     private static final int WINDOW = 5;
-    /** This many news in the last two windows are a stream. */
+    /** The minimum number of entries in two windows that counts as a stream. */
     private static final int STREAM_MIN = 16;
 
     private final AgentContext local;
@@ -31,8 +30,8 @@ final class DeliveryDelay {
         this.settings = settings;
     }
 
-    /** Takes the delay of an entry that came straight from its writer. */
-    void seen(long delayNanos) {
+    /** Records the delay of an entry that arrived directly from its writer. */
+    void sample(long delayNanos) {
         long passed = windowsPassed();
         if (passed > 0) {
             earlierMillis = passed == 1 ? longestMillis : 0;
@@ -59,17 +58,17 @@ final class DeliveryDelay {
         return Math.floorDiv(local.nowNanos(), window) - Math.floorDiv(seenNanos, window);
     }
 
-    /** Returns whether news keeps coming straight from writers. Then most of what differs from a peer is on its way. */
+    /** Returns whether updates are streaming in from writers, so that most differences from a peer are in flight. */
     boolean streaming() {
         return count + earlierCount >= STREAM_MIN
                 && local.nowNanos() - seenNanos < settings.hotIntervalNanos() + nanos()
                 && direct();
     }
 
-    /** Returns whether an entry of that version is probably on its way from its writer to everyone. */
-    boolean underWay(long version) {
+    /** Returns whether an entry of this version is probably still in flight from its writer. */
+    boolean inFlight(long version) {
         if (!direct()) {
-            return false; // in a larger swarm, exchanges are part of how news travels
+            return false; // in a larger swarm, dissemination relies on exchanges
         }
         long age = local.wallNanos() - Version.millis(version) * NANOS_PER_MILLI;
         return age < settings.intervalNanos() + 2 * nanos();

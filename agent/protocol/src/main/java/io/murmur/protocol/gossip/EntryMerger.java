@@ -1,7 +1,7 @@
 package io.murmur.protocol.gossip;
 
 import io.murmur.protocol.ending.EndNote;
-import io.murmur.protocol.ending.EndingKeys;
+import io.murmur.protocol.ending.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Event.Ignorance;
@@ -16,31 +16,28 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Merges received entries into the state. It judges each entry, applies the new ones in one step, and hands them to the
- * rumours.
- */
+/** Validates received entries, applies the new ones to the state in one step, and queues them as rumours. */
 public final class EntryMerger {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final AgentContext local;
     private final GossipSettings settings;
-    private final Rumours rumours;
+    private final RumourQueue rumours;
     private final Watermarks watermarks;
     private final ContentFetcher contents;
     private final @Nullable Convergence convergence;
     private final Extension extension;
     private @Nullable DeliveryDelay deliveryDelay;
     private @Nullable FullState fullState;
-    /** Null until this agent holds a key that ends by itself. */
-    private @Nullable EndingKeys ending;
+    /** Null until the state contains an expiry record. */
+    private @Nullable KeyExpirer expirer;
 
-    private boolean learnt;
+    private boolean appliedAny;
 
     EntryMerger(
             AgentContext local,
             GossipSettings settings,
-            Rumours rumours,
+            RumourQueue rumours,
             Watermarks watermarks,
             ContentFetcher contents,
             @Nullable Convergence convergence,
@@ -55,24 +52,24 @@ public final class EntryMerger {
     }
 
     /**
-     * Merges the entries of a datagram. This comes before anything else that the datagram says.
+     * Merges the entries of a datagram, before its other messages are handled.
      *
-     * @param reach how far an entry must reach to be shared with the sender; the others are ignored
+     * @param reach the narrowest scope shared with the sender; entries of a narrower scope are ignored
      */
-    public void take(DatagramReader datagram, Scope reach) {
+    public void mergeReceived(DatagramReader datagram, Scope reach) {
         List<Message.Push> fresh = List.of();
-        long watermark = watermarks.meet(datagram, reach);
+        long watermark = watermarks.forMerge(datagram, reach);
         for (int i = 0; i < datagram.size(); i++) {
             if (datagram.message(i) instanceof Message.Push push
                     && admit(push, fresh, watermark, datagram.sender(), reach)) {
                 fresh = with(fresh, push);
             }
         }
-        learnt = !fresh.isEmpty();
-        if (learnt) {
+        appliedAny = !fresh.isEmpty();
+        if (appliedAny) {
             merge(entries(fresh), watermark);
             for (Message.Push push : fresh) {
-                if (fresh.size() == 1 || holds(push.entry())) {
+                if (fresh.size() == 1 || isStored(push.entry())) {
                     applied(push, datagram, reach);
                 } else {
                     ignored(push, datagram.sender(), Ignorance.STALE);
@@ -90,27 +87,25 @@ public final class EntryMerger {
     }
 
     /**
-     * Returns whether the state holds this very entry. It does not if the datagram also brought a later version, or if
-     * there was no room beside the others.
+     * Returns whether the entry was stored. It is not if the same datagram had a newer one, or used up the capacity.
      */
-    private boolean holds(Entry entry) {
+    private boolean isStored(Entry entry) {
         return entry.equals(local.state().get(entry.key()));
     }
 
     /**
-     * Merges an entry that came in fragments.
+     * Merges an entry that was reassembled from fragments.
      *
      * @param last the datagram with the last fragment
      */
-    void take(Message.Push whole, DatagramReader last, Scope reach) {
-        long watermark = watermarks.meet(last, reach);
-        if (admit(whole, List.of(), watermark, last.sender(), reach)) {
-            merge(List.of(whole.entry()), watermark);
-            applied(whole, last, reach);
+    void mergeReceived(Message.Push assembled, DatagramReader last, Scope reach) {
+        long watermark = watermarks.forMerge(last, reach);
+        if (admit(assembled, List.of(), watermark, last.sender(), reach)) {
+            merge(List.of(assembled.entry()), watermark);
+            applied(assembled, last, reach);
         }
     }
 
-    /** Returns the measured delay of news. */
     DeliveryDelay deliveryDelay() {
         DeliveryDelay known = deliveryDelay;
         if (known == null) {
@@ -120,25 +115,22 @@ public final class EntryMerger {
         return known;
     }
 
-    /** Returns whether news keeps coming straight from writers. */
+    /** Returns whether updates are streaming in directly from their writers. */
     boolean streaming() {
         return deliveryDelay != null && deliveryDelay.streaming();
     }
 
-    /**
-     * Returns whether the state had no room for an entry lately, and has none yet. Then this agent cannot hold all that
-     * the others do.
-     */
+    /** Returns whether the state recently rejected an entry for lack of capacity, and is still full. */
     boolean full() {
-        return fullState != null && fullState.holds(local.state(), local.nowNanos(), settings);
+        return fullState != null && fullState.stillFull(local.state(), local.nowNanos(), settings);
     }
 
-    /** Returns whether the current datagram brought a new entry. */
-    boolean learnt(DatagramReader datagram) {
-        return datagram.news() && learnt;
+    /** Returns whether the current datagram contained a new entry. */
+    boolean appliedAny(DatagramReader datagram) {
+        return datagram.hasUpdates() && appliedAny;
     }
 
-    /** Merges an entry that this agent wrote. */
+    /** Merges a local write. */
     void wrote(Entry entry, @Nullable CreationContext context) {
         merge(List.of(entry), Version.NEVER);
         local.rememberContext(entry, context);
@@ -146,29 +138,29 @@ public final class EntryMerger {
             convergence.applied(entry, local.nowNanos());
         }
         extension.learnt(entry);
-        ends(entry);
+        trackExpiry(entry);
         local.observe(new Event.EntryWritten(entry, context));
     }
 
-    /** Returns what ends keys here, or null if no key ends by itself. */
-    public @Nullable EndingKeys ending() {
-        return ending;
+    /** Returns the key expirer, or null if no expiry record has been seen. */
+    public @Nullable KeyExpirer expirer() {
+        return expirer;
     }
 
-    /** Learns which keys end among those that the agent holds from the start. */
+    /** Indexes the expiry records of the initial state. */
     void restored() {
-        local.state().trie().forEach(this::ends);
+        local.state().trie().forEach(this::trackExpiry);
     }
 
-    private void ends(Entry entry) {
-        EndingKeys known = ending;
+    private void trackExpiry(Entry entry) {
+        KeyExpirer known = expirer;
         if (known == null && EndNote.is(entry)) {
-            EndingKeys.Terms terms = new EndingKeys.Terms(settings.driftNanosMax(), settings.tombstoneNanos());
-            known = new EndingKeys(local, terms, watermarks);
-            ending = known;
+            KeyExpirer.Timing timing = new KeyExpirer.Timing(settings.driftNanosMax(), settings.tombstoneNanos());
+            known = new KeyExpirer(local, timing, watermarks);
+            expirer = known;
         }
         if (known != null) {
-            known.learnt(entry);
+            known.onEntry(entry);
         }
     }
 
@@ -205,7 +197,7 @@ public final class EntryMerger {
         local.observe(new Event.EntryIgnored(push.entry(), from, reason, push.context()));
     }
 
-    /** Returns whether the same datagram brought this entry already. */
+    /** Returns whether the entry already occurred in the same datagram. */
     private static boolean repeats(Entry entry, List<Message.Push> before) {
         for (int i = 0; i < before.size(); i++) {
             if (before.get(i).entry().equals(entry)) {
@@ -233,17 +225,17 @@ public final class EntryMerger {
         if (watermarks.overtaken(entry, theirWatermark)) {
             return Ignorance.BEHIND_WATERMARK;
         }
-        if (!local.clock().believes(entry.version(), local.wallNanos())) {
+        if (!local.clock().accepts(entry.version(), local.wallNanos())) {
             if (local.tools().verifier().genuine(entry)) {
-                local.comparison().shown(entry.owner(), Version.millis(entry.version()));
+                local.clockSkew().onFutureVersion(entry.owner(), Version.millis(entry.version()));
             }
             return Ignorance.AHEAD_OF_TIME;
         }
         return local.tools().verifier().genuine(entry) ? null : Ignorance.FORGED;
     }
 
-    private boolean tellsOn(int hops) {
-        return Spread.of(settings.fanout(), Math.max(1, local.peers()), 0).tellsOn(hops);
+    private boolean shouldForward(int hops) {
+        return Spread.of(settings.fanout(), Math.max(1, local.peers()), 0).forwards(hops);
     }
 
     private void applied(Message.Push push, DatagramReader datagram, Scope reach) {
@@ -257,15 +249,15 @@ public final class EntryMerger {
         long delay = Math.max(0, local.wallNanos() - Version.millis(entry.version()) * NANOS_PER_MILLI);
         local.observe(new Event.EntryApplied(entry, datagram.sender(), hops, delay, context));
         local.rememberContext(entry, context == null ? null : context.next());
-        boolean near = reach == Scope.GROUP;
-        if (hops == 1 && near) { // straight from its writer, and not from a repair
-            deliveryDelay().seen(delay);
+        boolean sameGroup = reach == Scope.GROUP;
+        if (hops == 1 && sameGroup) { // directly from the writer, not from a repair
+            deliveryDelay().sample(delay);
         }
         contents.applied(entry);
         extension.learnt(entry);
-        ends(entry);
-        if (!extension.dissemination().applied(entry, hops, datagram) && (!near || tellsOn(hops))) {
-            rumours.add(entry, near ? hops : 1); // this agent is the first of its group to hear of it
+        trackExpiry(entry);
+        if (!extension.dissemination().applied(entry, hops, datagram) && (!sameGroup || shouldForward(hops))) {
+            rumours.add(entry, sameGroup ? hops : 1); // an entry from another group restarts at one hop
         }
     }
 }

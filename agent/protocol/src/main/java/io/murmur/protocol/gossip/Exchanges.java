@@ -4,77 +4,77 @@ import io.murmur.protocol.host.AgentContext;
 import java.util.function.LongConsumer;
 
 /**
- * Keeps the exchanges that the last round with digests opened, until they are answered. It holds the ids of peers and
- * not the members, since reading those would cost a cache miss each in a large simulation.
+ * Tracks the outstanding exchanges of the last round that sent digests. Stores peer ids rather than members, because
+ * each member would cost a cache miss in a large simulation.
  */
 final class Exchanges {
-    private static final long[] NOBODY = {};
+    private static final long[] NO_PEERS = {};
 
-    /** The peers of open exchanges. Empty if all have answered. */
-    private long[] asked = NOBODY;
+    /** The peer of each exchange. Released once all have responded. */
+    private long[] peers = NO_PEERS;
 
     private int first;
     private int next;
-    private int unanswered;
+    private int outstanding;
     private long openedNanos = Long.MIN_VALUE;
 
-    /** Begins the numbers anywhere, so that those of two lives of an agent hardly meet. */
+    /** Starts at a random exchange number, so that responses from before a restart are unlikely to match. */
     Exchanges(AgentContext local) {
         next = (int) local.random().nextLong();
         first = next;
     }
 
-    /** Begins a round with up to {@code wanted} exchanges, at most {@value GossipSettings#FANOUT_MAX}. */
-    void begin(int wanted, long nowNanos) {
-        if (asked.length < wanted) {
-            asked = new long[wanted];
+    /** Starts a round of up to {@code wanted} exchanges, at most {@value GossipSettings#FANOUT_MAX}. */
+    void startRound(int wanted, long nowNanos) {
+        if (peers.length < wanted) {
+            peers = new long[wanted];
         }
         first = next;
-        unanswered = 0;
+        outstanding = 0;
         openedNanos = nowNanos;
     }
 
     /** Opens an exchange with a peer and returns its number. */
     int open(long peer) {
         int index = opened();
-        asked[index] = peer;
-        unanswered |= 1 << index;
+        peers[index] = peer;
+        outstanding |= 1 << index;
         return next++;
     }
 
     int prefetch() {
-        return asked.length;
+        return peers.length;
     }
 
-    /** Returns how many exchanges the round opened. */
+    /** Returns the number of exchanges in this round. */
     int opened() {
         return next - first;
     }
 
-    /** Returns how many of them are not answered yet. */
+    /** Returns the number of exchanges without a response. */
     int missing() {
-        return Integer.bitCount(unanswered);
+        return Integer.bitCount(outstanding);
     }
 
-    /** Does something with the peer of each unanswered exchange. */
-    void eachMissing(LongConsumer action) {
-        for (int left = unanswered; left != 0; left &= left - 1) {
-            action.accept(asked[Integer.numberOfTrailingZeros(left)]);
+    /** Visits the peer of each exchange without a response. */
+    void forEachMissing(LongConsumer action) {
+        for (int left = outstanding; left != 0; left &= left - 1) {
+            action.accept(peers[Integer.numberOfTrailingZeros(left)]);
         }
     }
 
-    /** Takes an answer. Returns false if no such exchange with that peer is open. */
+    /** Records a response. Returns false if it matches no outstanding exchange with that peer. */
     boolean close(int exchange, long peer) {
         int index = exchange - first;
-        if (index < 0 || index >= opened() || (unanswered & 1 << index) == 0 || asked[index] != peer) {
+        if (index < 0 || index >= opened() || (outstanding & 1 << index) == 0 || peers[index] != peer) {
             return false;
         }
-        unanswered &= ~(1 << index);
-        asked = unanswered == 0 ? NOBODY : asked;
+        outstanding &= ~(1 << index);
+        peers = outstanding == 0 ? NO_PEERS : peers;
         return true;
     }
 
-    /** Returns when the round began, or {@link Long#MIN_VALUE} before the first. */
+    /** Returns when the round started, or {@link Long#MIN_VALUE} before the first. */
     long openedNanos() {
         return openedNanos;
     }

@@ -13,15 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sends and collects entries that are longer than a datagram. It collects a few at a time. */
+/** Fragments and reassembles entries that do not fit in a datagram. Concurrent reassemblies are bounded. */
 public final class Fragments {
     private static final int OPEN_MAX = 8;
     private static final int COMPLETED_MAX = 16;
 
-    /** For so long no entry is put together a second time. Several peers may have been asked for its beginning. */
+    /** How long a completed entry is remembered. Its first fragment may have been requested from several peers. */
     private static final long COMPLETED_NANOS = 2_000_000_000L;
 
-    /** The peers that are asked in turn for the rest of an entry. */
+    /** The number of peers that retries rotate through. */
     private static final int PEERS_MAX = 3;
 
     private final List<Open> open = new ArrayList<>(1);
@@ -30,18 +30,18 @@ public final class Fragments {
     private record Completed(long key, long version, long untilNanos) {}
 
     /**
-     * An entry that is not complete.
+     * An entry being reassembled.
      *
-     * @param peers that hold it. The last one is asked next
+     * @param peers the peers known to have it; the last one is tried next
      */
     private record Open(
             long key,
             long version,
             ArrayDeque<Address> peers,
             Scope reach,
-            Assembly assembly,
+            Reassembly assembly,
             @Nullable CreationContext context) {
-        /** Takes another peer that holds the entry. It is asked next: the others may have many to send to. */
+        /** Adds a peer that has the entry. It is tried next, because the others may be busy serving it. */
         void add(Address peer) {
             if (!peers.contains(peer)) {
                 peers.add(peer);
@@ -51,7 +51,7 @@ public final class Fragments {
             }
         }
 
-        /** Returns the peer to ask after the last one did not answer. */
+        /** Returns the peer for the next retry. */
         Address next() {
             Address next = peers.removeLast();
             peers.addFirst(next);
@@ -60,64 +60,64 @@ public final class Fragments {
     }
 
     /**
-     * A complete entry.
+     * A reassembled entry.
      *
      * @param bytes its encoding
-     * @param context the creation context, if the first part had one
+     * @param context the creation context from the first fragment, or null
      */
-    record Whole(Bytes bytes, @Nullable CreationContext context) {}
+    record Assembled(Bytes bytes, @Nullable CreationContext context) {}
 
     /**
-     * Sends a window of an entry's fragments, or as many as may still be sent. The peer asks again for the others. If it asks for
-     * the beginning, it gets the first one alone: it may have asked several peers, and needs the rest from one of them.
+     * Sends one window of fragments, or as many as the send budget allows; the peer requests the rest. A request for
+     * offset 0 gets only the first fragment, because it may have gone to several peers.
      */
     static void send(Entry entry, int offset, @Nullable CreationContext context, Reply reply) {
         if (offset == 0) {
-            if (reply.carries()) {
+            if (reply.acceptsEntries()) {
                 reply.say(first(entry, context));
             }
             return;
         }
         byte[] bytes = encoded(entry);
         int at = offset;
-        for (int sent = 0; at < bytes.length && sent < Assembly.WINDOW && reply.carries(); sent++) {
+        for (int sent = 0; at < bytes.length && sent < Reassembly.WINDOW && reply.acceptsEntries(); sent++) {
             reply.say(fragment(entry, bytes, at, null));
-            at += Assembly.PART_BYTES;
+            at += Reassembly.PART_BYTES;
         }
     }
 
-    /** Returns the first fragment of an entry. Its receiver asks for the others. */
+    /** Returns the first fragment of an entry. The receiver requests the others. */
     public static Message.Fragment first(Entry entry, @Nullable CreationContext context) {
         return fragment(entry, encoded(entry), 0, context);
     }
 
-    private static byte[] encoded(Entry entry) {
+    static byte[] encoded(Entry entry) {
         byte[] bytes = new byte[entry.encodedLength()];
         entry.encode(bytes, 0);
         return bytes;
     }
 
     private static Message.Fragment fragment(Entry entry, byte[] bytes, int offset, @Nullable CreationContext context) {
-        Bytes part = Bytes.copyOf(bytes, offset, Math.min(Assembly.PART_BYTES, bytes.length - offset));
+        Bytes part = Bytes.copyOf(bytes, offset, Math.min(Reassembly.PART_BYTES, bytes.length - offset));
         return new Message.Fragment(entry.key().prefix(), entry.version(), bytes.length, offset, part, context);
     }
 
-    /** Takes a fragment, and asks for more after each window. Returns the entry when it is complete. */
+    /** Handles a fragment, and requests the next window when one is complete. Returns the entry once reassembled. */
     @Nullable
-    Whole take(Message.Fragment fragment, Reply reply, long nowNanos) {
+    Assembled accept(Message.Fragment fragment, Reply reply, long nowNanos) {
         Open entry = find(fragment, reply, nowNanos);
         if (entry == null) {
             return null;
         }
-        if (entry.assembly.take(fragment.offset(), fragment.part(), nowNanos)) {
+        if (entry.assembly.accept(fragment.offset(), fragment.part(), nowNanos)) {
             reply.say(new Message.Want(fragment.key(), entry.assembly.received()));
         }
-        if (!entry.assembly.whole()) {
+        if (!entry.assembly.isComplete()) {
             return null;
         }
         open.remove(entry);
         completed.add(new Completed(entry.key, entry.version, nowNanos + COMPLETED_NANOS));
-        return new Whole(entry.assembly.bytes(), entry.context);
+        return new Assembled(entry.assembly.bytes(), entry.context);
     }
 
     private @Nullable Open find(Message.Fragment fragment, Reply reply, long nowNanos) {
@@ -126,7 +126,7 @@ public final class Fragments {
                 .findFirst()
                 .orElse(null);
         if (known != null && Long.compareUnsigned(known.version, fragment.version()) < 0) {
-            open.remove(known); // nobody sends the rest of it any more
+            open.remove(known); // superseded, so peers will not send the rest
             if (fragment.offset() > 0) {
                 reply.say(new Message.Want(fragment.key(), 0));
             }
@@ -143,11 +143,11 @@ public final class Fragments {
                 || isCompleted(fragment, nowNanos)) {
             return null;
         }
-        Assembly assembly = new Assembly(fragment.total(), 1, nowNanos);
+        Reassembly assembly = new Reassembly(fragment.total(), 1, nowNanos);
         ArrayDeque<Address> peers = new ArrayDeque<>(List.of(reply.to()));
-        Open begun = new Open(fragment.key(), fragment.version(), peers, reply.reach(), assembly, fragment.context());
-        open.add(begun);
-        return begun;
+        Open started = new Open(fragment.key(), fragment.version(), peers, reply.reach(), assembly, fragment.context());
+        open.add(started);
+        return started;
     }
 
     private boolean isCompleted(Message.Fragment fragment, long nowNanos) {
@@ -158,12 +158,12 @@ public final class Fragments {
         return completed.stream().anyMatch(each -> each.key == fragment.key() && each.version == fragment.version());
     }
 
-    /** Takes the offer of an entry. Returns whether some of it is here already, so that only the rest is to be asked for. */
-    boolean offered(Message.Offer offer, Reply reply, long nowNanos, long patienceNanos) {
+    /** Handles an offer. Returns true if the entry is already being reassembled, so that only the rest is needed. */
+    boolean offered(Message.Offer offer, Reply reply, long nowNanos, long timeoutNanos) {
         for (Open entry : open) {
             if (entry.key == offer.key() && entry.version == offer.version()) {
                 entry.add(reply.to());
-                if (entry.assembly.asksAnother(nowNanos, patienceNanos)) {
+                if (entry.assembly.timeoutElapsed(nowNanos, timeoutNanos)) {
                     reply.say(new Message.Want(entry.key, entry.assembly.received()));
                 }
                 return true;
@@ -172,13 +172,11 @@ public final class Fragments {
         return false;
     }
 
-    /**
-     * Asks again for entries that made no progress in {@code patienceNanos}, and gives up those that failed too often.
-     */
-    void refresh(AgentContext local, long patienceNanos) {
-        open.removeIf(entry -> entry.assembly.hopeless());
+    /** Retries reassemblies that made no progress in {@code timeoutNanos}, and abandons those out of retries. */
+    void retryStalled(AgentContext local, long timeoutNanos) {
+        open.removeIf(entry -> entry.assembly.exhausted());
         for (Open entry : open) {
-            if (entry.assembly.stalled(local.nowNanos(), patienceNanos)) {
+            if (entry.assembly.stalled(local.nowNanos(), timeoutNanos)) {
                 local.send(entry.next(), new Message.Want(entry.key, entry.assembly.received()), entry.reach);
             }
         }

@@ -3,22 +3,22 @@ package io.murmur.protocol.gossip;
 import io.murmur.protocol.state.State;
 
 /**
- * Remembers that the state had no room for an entry of another agent. It counts as full until it has shrunk, or for a
- * long time. A full agent neither asks for entries nor compares tries, since the others would send the same entries
- * again and again in vain.
+ * Records that the state rejected a peer's entry for lack of capacity. The state counts as full until it shrinks or a
+ * timeout elapses. A full agent neither requests new keys nor compares tries, because peers would keep resending
+ * entries that it cannot store.
  *
- * @param bytes the length of the state at that moment
- * @param sinceNanos the time of that moment
+ * @param bytes the size of the state at the rejection
+ * @param sinceNanos the time of the rejection
  */
 record FullState(long bytes, long sinceNanos) {
-    /** A state has room again when it is shorter by one part of this many. */
-    private static final int SHARE = 16;
+    /** The state stops counting as full once it has shrunk by 1/{@value}. */
+    private static final int SHRINK_DIVISOR = 16;
 
-    /** After this many of the longest quiet intervals the agent tries again, since a shorter entry may fit. */
-    private static final int PATIENCE = 8;
+    /** The timeout, in maximum quiet intervals. The agent then retries, because a smaller entry may fit. */
+    private static final int TIMEOUT_INTERVALS = 8;
 
-    boolean holds(State state, long nowNanos, GossipSettings settings) {
-        return state.bytes() >= bytes - bytes / SHARE
-                && nowNanos - sinceNanos < PATIENCE * settings.quietIntervalNanosMax();
+    boolean stillFull(State state, long nowNanos, GossipSettings settings) {
+        return state.bytes() >= bytes - bytes / SHRINK_DIVISOR
+                && nowNanos - sinceNanos < TIMEOUT_INTERVALS * settings.quietIntervalNanosMax();
     }
 }

@@ -18,40 +18,39 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the gossip rounds. In a round the agent opens an exchange with each of k peers: it sends its digests, and news
- * after them. The peer answers whether the states are the same. If they differ, each side looks whether it remembers
- * the steps from the other's state to its own, and sends just those entries. If neither does, {@link Repair} compares
- * the Merkle tries.
+ * Runs push-pull gossip rounds. In each round the agent opens an exchange with k peers: it sends a digest and
+ * piggybacks its rumours. The peer responds whether the roots match. If they differ, each side searches its lineage for
+ * the other's root and sends only the missing entries. If neither finds it, {@link Repair} compares the Merkle tries.
  */
 public final class Gossip {
-    /** The hops of an entry that came by repair. How far it travelled is not known. */
+    /** The hop count of an entry received by repair. */
     static final int HOPS_UNKNOWN = 255;
 
-    /** The number of peers whose speed and reliability an agent remembers. */
+    /** The number of peers for which latency and loss are tracked. */
     private static final int PEERS = 256;
 
-    private static final int PEERS_BESIDE = 32;
-    /** An agent stays awake for this many rounds after the last peers have heard its news. */
+    private static final int PEERS_IN_GROUP = 32;
+    /** The number of rounds that an agent stays active after its rumours should have reached every peer. */
     private static final int ROUNDS_AWAKE = 2;
-    /** An agent under load has this many intervals for an answer. */
-    private static final int PATIENCE = 5;
+    /** The response timeout under load, in gossip intervals. */
+    private static final int TIMEOUT_INTERVALS = 5;
 
     private final AgentContext local;
     private final GossipSettings settings;
     private final Piggyback membership;
     private final Dissemination dissemination;
     private final RoundTimer timer;
-    private final Contacts contacts;
+    private final PeerSelector contacts;
     private final Exchanges exchanges;
-    private final Rumours rumours = new Rumours();
+    private final RumourQueue rumours = new RumourQueue();
     private final Repair repair;
     private final EntryMerger merger;
     private final Watermarks watermarks;
     private final ContentFetcher contents;
     private final @Nullable Convergence convergence;
 
-    /** Null until the application asks how many agents hold an entry. */
-    private @Nullable Witnesses witnesses;
+    /** Null until the application first requests a replica count. */
+    private @Nullable ReplicaCounter replicas;
 
     private float loss;
 
@@ -61,7 +60,7 @@ public final class Gossip {
         this.membership = membership;
         this.dissemination = extension.dissemination();
         this.timer = new RoundTimer(local, settings);
-        this.contacts = new Contacts(local, settings, extension.formsGroups() ? PEERS_BESIDE : PEERS);
+        this.contacts = new PeerSelector(local, settings, extension.formsGroups() ? PEERS_IN_GROUP : PEERS);
         this.exchanges = new Exchanges(local);
         this.watermarks = new Watermarks(local, settings, extension);
         this.contents = new ContentFetcher(local, settings);
@@ -70,103 +69,96 @@ public final class Gossip {
         this.repair = new Repair(local, settings, rumours, merger, watermarks, dissemination);
     }
 
-    /** Returns the part that repairs differences between two states. */
     public Repair repair() {
         return repair;
     }
 
-    /** Returns the part that fetches values that travel by reference. */
     public ContentFetcher contents() {
         return contents;
     }
 
-    /** Returns the estimates of how far the swarm agrees, or null if the settings do not ask for them. */
+    /** Returns the convergence estimator, or null if sampling is disabled. */
     public @Nullable Convergence convergence() {
         return convergence;
     }
 
-    /** Returns the part that counts the members that hold an entry. */
-    public Witnesses witnesses() {
-        Witnesses known = witnesses;
+    public ReplicaCounter replicas() {
+        ReplicaCounter known = replicas;
         if (known == null) {
-            known = new Witnesses(local);
-            witnesses = known;
+            known = new ReplicaCounter(local);
+            replicas = known;
         }
         return known;
     }
 
-    /** Takes a fragment of an entry. */
-    public void fragment(Message.Fragment message, Reply reply, DatagramReader header) {
-        if (witnesses != null) {
-            witnesses.shown(message, header.sender());
+    /** Handles a fragment of an entry. */
+    public void onFragment(Message.Fragment message, Reply reply, DatagramReader header) {
+        if (replicas != null) {
+            replicas.confirm(message, header.sender());
         }
-        repair.fragment(message, reply, header);
+        repair.onFragment(message, reply, header);
     }
 
-    /** Takes a part of a content, or the answer that a peer does not have it. */
-    public void chunk(Message.Chunk message, Reply reply, long sender) {
-        if (Inquiry.isAnswer(message.content())) {
-            Answers.take(local, message, sender);
+    /** Handles a chunk of a large value, or a query response. */
+    public void onChunk(Message.Chunk message, Reply reply, long sender) {
+        if (Inquiry.isResponse(message.content())) {
+            Answers.onResponse(local, message, sender);
             return;
         }
-        if (witnesses != null) {
-            witnesses.shown(message, sender);
+        if (replicas != null) {
+            replicas.confirm(message, sender);
         }
-        contents.take(message, reply);
+        contents.onChunk(message, reply);
     }
 
     public EntryMerger merger() {
         return merger;
     }
 
-    /** Reads a field of each part that an exchange needs, so that the processor fetches it. The result means nothing. */
+    /** Touches the objects that an exchange needs, to load them into the CPU cache. The result is meaningless. */
     public int prefetch() {
         return exchanges.prefetch()
                 + rumours.size()
                 + watermarks.prefetch()
-                + (merger.ending() == null ? 0 : 1)
+                + (merger.expirer() == null ? 0 : 1)
                 + (int) contacts.roundTripNanos()
                 + (timer.backedOff() ? 1 : 0);
     }
 
-    /** Starts the rounds. */
+    /** Schedules the first round. */
     public void start() {
         merger.restored();
         timer.start();
     }
 
-    /**
-     * Brings the next round forward, because there is something to tell. It comes at once, or as soon as rounds may
-     * follow each other.
-     */
-    public void hasten() {
-        timer.hasten(newsInterval());
+    /** Expedites the next round and ends any back-off. The round runs as soon as the minimum spacing allows. */
+    public void expedite() {
+        timer.expedite(updateInterval());
     }
 
-    /** Notes how long the agent's machine slept. */
+    /** Records a system suspend. */
     public void slept(long nanos) {
         watermarks.slept(nanos);
     }
 
     /**
-     * Brings the next round forward, because there are new claims about members. An agent that had backed off stays so:
-     * claims do not make states differ, so there is nothing to compare.
+     * Expedites the next round for new membership claims. Back-off continues, because claims do not change the state.
      */
-    public void hastenClaims() {
-        timer.bringForward(newsInterval());
+    public void expediteClaims() {
+        timer.bringForward(updateInterval());
     }
 
-    /** Returns whether there is news that no round has told yet. */
+    /** Returns whether any rumour has not been sent yet. */
     public boolean fresh() {
         return rumours.fresh() > 0;
     }
 
-    /** Returns whether a write may be taken. The news that waits to be told is bounded. */
+    /** Returns whether a write can be accepted. Applies back-pressure when too many rumours are unsent. */
     public boolean ready() {
         return (rumours.fresh() < settings.newsMax() && dissemination.takesWrites()) || local.peers() == 0;
     }
 
-    /** Takes an entry that this agent wrote, and the context of its creation if it has one. */
+    /** Applies and disseminates a local write. */
     public void wrote(Entry entry, @Nullable CreationContext context) {
         merger.wrote(entry, context);
         if (!dissemination.wrote(entry)) {
@@ -174,115 +166,112 @@ public final class Gossip {
         }
     }
 
-    /** Runs a round, unless another timer has replaced this one. */
+    /** Runs a round, unless the timer is stale. */
     public void round(long firedTurn) {
         if (!timer.isDue(firedTurn)) {
             return;
         }
         int peers = local.peers();
-        if (dissemination.isSpreading() && timer.rest(dissemination.travelNanos())) {
-            plan(peers > 0);
+        if (dissemination.isSpreading() && timer.resumeBackOff(dissemination.travelNanos())) {
+            scheduleNext(peers > 0);
             return;
         }
         if (peers > 0 && !dissemination.allowsRound()) {
-            timer.begin(); // without this, the waiting news would bring the next round forward at once
-            timer.planHot();
+            timer.roundStarted(); // otherwise the pending rumours would expedite the next round immediately
+            timer.scheduleHot();
             return;
         }
         if (peers > 0) {
-            tell(peers);
+            sendRound(peers);
         } else {
             rumours.clear();
-            timer.passedAlone();
+            timer.roundSkipped();
         }
-        repair.refresh();
-        contents.refresh();
+        repair.tick();
+        contents.retryStalled();
         watermarks.raise();
-        plan(peers > 0);
+        scheduleNext(peers > 0);
     }
 
-    private void tell(int peers) {
-        timer.begin();
-        boolean news = !rumours.isEmpty() || membership.hot();
+    private void sendRound(int peers) {
+        timer.roundStarted();
+        boolean updates = !rumours.isEmpty() || membership.hot();
         Spread spread = Spread.of(settings.fanout(), peers, loss);
         boolean digest = digestDue(spread);
-        int missed = digest ? settle(spread) : 0;
-        int wanted = news || !timer.backedOff() ? spread.contactsAfter(missed) : 1;
+        int missed = digest ? closeExchanges(spread) : 0;
+        int wanted = updates || !timer.backedOff() ? spread.contactsAfter(missed) : 1;
         if (digest) {
-            exchanges.begin(wanted, local.nowNanos());
+            exchanges.startRound(wanted, local.nowNanos());
         }
-        boolean enough = merger.streaming() || (missed == 0 && onlyClaims());
-        int exchanged = !digest ? 0 : enough ? 1 : wanted;
+        boolean singleExchange = merger.streaming() || (missed == 0 && onlyClaims());
+        int exchanged = !digest ? 0 : singleExchange ? 1 : wanted;
         @Nullable Member[] chosen = new Member[wanted];
         int count = contacts.choose(chosen, wanted);
-        News batch = News.of(rumours, settings.datagramsPerContact(), local);
+        RumourBatch batch = RumourBatch.of(rumours, settings.datagramsPerContact(), local);
         int hopsInline = batch.count() > 0 ? spread.hopsInline() : 0;
         for (int i = 0; i < count; i++) {
             Member contact = chosen[i];
             if (contact != null) {
-                speak(contact, i < exchanged, batch, hopsInline);
+                sendTo(contact, i < exchanged, batch, hopsInline);
             }
         }
         local.observe(new Event.RoundBegan(count, batch.count()));
         if (batch.count() > 0) {
             rumours.age(batch.count(), spread.rounds(), local.state());
         }
-        membership.told();
+        membership.onRoundSent();
     }
 
-    /** Returns whether there is news about members only. Then states hardly differ, and one exchange is enough. */
+    /** Returns whether only membership claims are pending. States rarely differ then, so one exchange is enough. */
     private boolean onlyClaims() {
         return rumours.isEmpty() && membership.hot();
     }
 
-    /** Returns whether the last round with digests was long enough ago. */
+    /** Returns whether this round should send digests. */
     private boolean digestDue(Spread spread) {
         long last = exchanges.openedNanos();
         return last == Long.MIN_VALUE || local.nowNanos() - last >= digestInterval(spread);
     }
 
     /**
-     * Returns the least time between two rounds with digests. In a small swarm writers tell all others themselves.
-     * While they go on writing, states always differ by what is on its way, so one exchange at a time is enough.
+     * Returns the minimum time between rounds with digests. In a small swarm a writer pushes to every member. During
+     * sustained writes states always differ by what is in flight, so digests are sent less often.
      */
     private long digestInterval(Spread spread) {
         if (!spread.direct() || rumours.fresh() == 0) {
             return settings.hotIntervalNanos();
         }
         boolean waits = exchanges.missing() > 0 && merger.streaming();
-        return (waits ? PATIENCE : 1) * settings.intervalNanos();
+        return (waits ? TIMEOUT_INTERVALS : 1) * settings.intervalNanos();
     }
 
     /**
-     * Returns the least time between two rounds that tell fresh news. A little news now and then does not wait. In a
-     * stream, a round waits until a datagram is full. If datagrams wait at busy agents, round trips take longer, and
-     * then fewer rounds tell more each.
+     * Returns the minimum time between rounds with fresh rumours. Occasional updates go out promptly; in a stream they
+     * are batched until a datagram is full. When peers are overloaded, round trips grow, which makes rounds less
+     * frequent and batches larger.
      */
-    private long newsInterval() {
+    private long updateInterval() {
         boolean streaming = merger.streaming();
-        boolean little = News.of(rumours, 1, local).count() == rumours.size();
-        if (little && !streaming) {
+        boolean fitsOneDatagram = RumourBatch.of(rumours, 1, local).count() == rumours.size();
+        if (fitsOneDatagram && !streaming) {
             return settings.newsIntervalNanos();
         }
-        long least = little ? settings.hotIntervalNanos() : settings.newsIntervalNanos();
-        return Math.max(least, contacts.roundTripNanos() / 2);
+        long minimum = fitsOneDatagram ? settings.hotIntervalNanos() : settings.newsIntervalNanos();
+        return Math.max(minimum, contacts.roundTripNanos() / 2);
     }
 
-    private void speak(Member contact, boolean digest, News batch, int hopsInline) {
+    private void sendTo(Member contact, boolean digest, RumourBatch batch, int hopsInline) {
         DatagramWriter datagram = local.open(contact.address());
         if (digest) {
             datagram.digest(exchanges.open(contact.id()));
         }
         membership.fill(datagram, batch.count() > 0 ? datagram.capacity() / 2 : datagram.capacity());
-        batch.tell(contact.address(), datagram, hopsInline, local);
+        batch.send(contact.address(), datagram, hopsInline, local);
     }
 
-    /**
-     * Ends the exchanges of the last round, and learns how many datagrams are lost. Returns how many exchanges nobody
-     * answered.
-     */
-    private int settle(Spread spread) {
-        timer.passed(spread.rounds() + ROUNDS_AWAKE);
+    /** Closes the previous round's exchanges and updates the loss estimate. Returns how many timed out. */
+    private int closeExchanges(Spread spread) {
+        timer.roundCompleted(spread.rounds() + ROUNDS_AWAKE);
         int opened = exchanges.opened();
         if (opened == 0) {
             return 0;
@@ -290,74 +279,70 @@ public final class Gossip {
         int missing = exchanges.missing();
         if (missing > 0) {
             long waited = local.nowNanos() - exchanges.openedNanos();
-            exchanges.eachMissing(peer -> contacts.missed(peer, waited));
+            exchanges.forEachMissing(peer -> contacts.onTimeout(peer, waited));
             local.observe(new Event.ExchangesUnanswered(missing));
         }
         loss += 0.1f * ((float) missing / opened - loss);
         return missing;
     }
 
-    private void plan(boolean listeners) {
-        if (listeners && (rumours.fresh() > 0 || membership.fresh())) {
-            timer.planSoon(newsInterval());
-        } else if (listeners && (!rumours.isEmpty() || membership.hot())) {
-            timer.planHot();
+    private void scheduleNext(boolean hasPeers) {
+        if (hasPeers && (rumours.fresh() > 0 || membership.fresh())) {
+            timer.scheduleSoon(updateInterval());
+        } else if (hasPeers && (!rumours.isEmpty() || membership.hot())) {
+            timer.scheduleHot();
         } else if (contents.busy()) {
-            timer.planAwake();
+            timer.scheduleActive();
         } else {
-            timer.planCalm();
+            timer.scheduleIdle();
         }
     }
 
-    /**
-     * Answers the digest of a peer. Everything else in its datagram has been handled before. Only the entries that both
-     * sides share are compared.
-     */
-    public void answer(Message.Digest message, Reply reply, DatagramReader header) {
+    /** Responds to a digest, after the rest of its datagram has been handled. Compares only the shared scope. */
+    public void onDigest(Message.Digest message, Reply reply, DatagramReader header) {
         boolean same = header.rootIs(local.root(reply.reach()));
         Agreement agreement = same ? Agreement.SAME : Agreement.DIFFERENT;
         local.host().answered(message.exchange(), header.sender(), agreement);
         reply.compared(message.exchange(), same);
         compared(same, header.sender(), reply.reach());
         if (!same) {
-            explain(reply, header, false);
+            sendDelta(reply, header, false);
         }
     }
 
-    /** Takes the answer that a peer holds the same state. */
-    public void same(Message.Same message, Reply reply, DatagramReader header) {
+    /** Handles the response that the roots match. */
+    public void onSame(Message.Same message, Reply reply, DatagramReader header) {
         if (close(message.exchange(), header.sender(), Agreement.SAME)) {
             compared(true, header.sender(), reply.reach());
         }
     }
 
-    /** Takes the answer that a peer holds another state. The entries that it sent along are merged already. */
-    public void differs(Message.Differs message, Reply reply, DatagramReader header) {
+    /** Handles the response that the roots differ. Any entries in the same datagram are already merged. */
+    public void onDiffers(Message.Differs message, Reply reply, DatagramReader header) {
         if (!close(message.exchange(), header.sender(), Agreement.DIFFERENT)) {
             return;
         }
-        boolean mates = reply.reach() == Scope.GROUP;
-        if (mates) {
-            stir();
+        boolean sameGroup = reply.reach() == Scope.GROUP;
+        if (sameGroup) {
+            wake();
         }
         boolean same = header.rootIs(local.root(reply.reach()));
         compared(same, header.sender(), reply.reach());
-        if (!same && !explain(reply, header, mates) && !merger.learnt(header)) {
-            repair.begin(reply, header.sender());
+        if (!same && !sendDelta(reply, header, sameGroup) && !merger.appliedAny(header)) {
+            repair.start(reply, header.sender());
         }
     }
 
     /**
-     * Sends a peer the entries that lead from its state to this one. Returns false if the steps are not remembered.
+     * Sends the delta from the peer's state to this one. Returns false if the peer's root is not in the lineage.
      *
-     * @param toldAlready whether this round has offered the peer the current rumours, so that they need not be sent
-     *     again
+     * @param rumoursSent whether this round already sent the current rumours to the peer
      */
-    private boolean explain(Reply reply, DatagramReader header, boolean toldAlready) {
+    private boolean sendDelta(Reply reply, DatagramReader header, boolean rumoursSent) {
         List<Entry> steps =
                 local.state().since(header.root(), reply.reach(), local.tools().hasher());
         if (steps != null) {
-            repair.give(reply, steps, toldAlready);
+            repair.sendDelta(reply, steps, rumoursSent);
         }
         return steps != null;
     }
@@ -365,7 +350,7 @@ public final class Gossip {
     private boolean close(int exchange, long peer, Agreement agreement) {
         long duration = local.nowNanos() - exchanges.openedNanos();
         if (exchanges.close(exchange, peer)) {
-            contacts.answered(peer, duration);
+            contacts.onResponse(peer, duration);
         } else {
             duration = local.closeLink(exchange, peer);
         }
@@ -375,17 +360,17 @@ public final class Gossip {
         return duration >= 0;
     }
 
-    /** Compares digests with a peer whose datagram came for another reason. */
-    public void met(DatagramReader header, Scope reach) {
-        if (!merger.streaming()) { // in a stream they differ by what is on its way
+    /** Compares roots with a peer, using the header of a probe or its ack. */
+    public void compareRoots(DatagramReader header, Scope reach) {
+        if (!merger.streaming()) { // in a stream, roots always differ by what is in flight
             compared(reach == Scope.GROUP && header.rootIs(local.root()), header.sender(), reach);
         }
     }
 
-    /** Learns from a member of the group whether it holds the same, and wakes up if it does not. */
+    /** Records the result of a root comparison. A mismatch within the group ends any back-off. */
     private void compared(boolean same, long peer, Scope reach) {
-        if (same && witnesses != null) {
-            witnesses.agreed(peer, reach);
+        if (same && replicas != null) {
+            replicas.agreed(peer, reach);
         }
         if (reach != Scope.GROUP) {
             return;
@@ -393,20 +378,17 @@ public final class Gossip {
         if (same) {
             watermarks.agreed();
         } else {
-            stir();
+            wake();
         }
         if (convergence != null) {
-            convergence.met(peer, same, local.nowNanos());
+            convergence.sample(peer, same, local.nowNanos());
         }
     }
 
-    /**
-     * Wakes up an agent that had backed off. It stays so if the difference is on its way to everyone, or if there is no
-     * room for more entries.
-     */
-    private void stir() {
+    /** Ends any back-off, unless the difference is probably in flight or the state is full. */
+    private void wake() {
         if (!dissemination.isSpreading() && !merger.full()) {
-            timer.stir();
+            timer.wake();
         }
     }
 }

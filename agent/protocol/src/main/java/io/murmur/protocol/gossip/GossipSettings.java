@@ -1,24 +1,22 @@
 package io.murmur.protocol.gossip;
 
 /**
- * The settings of gossip.
+ * The gossip settings.
  *
- * @param fanout the number of peers in a round; 0 lets the agent choose it from the swarm's size and the loss that it
- *     observes
+ * @param fanout the number of peers per round; 0 derives it from the swarm size and the observed loss
  * @param intervalNanos the time between rounds while the swarm is active
- * @param newsIntervalNanos the least time between two rounds that tell fresh news
- * @param hotIntervalNanos the time between rounds while news is still being told
- * @param quietRounds after this many rounds without a difference the agent backs off
- * @param quietIntervalNanosMax the longest time between rounds of a quiet agent
- * @param uniformShare the least share of peers that are drawn at random, 0..1; the others are fast and reliable ones
- * @param newsMax how many entries may wait to be told before writers have to wait
- * @param datagramsPerContact the most datagrams that a round sends to one peer
- * @param repairsPerInterval the most comparisons of tries that begin in one interval
- * @param driftNanosMax how far ahead of this agent's time a version may be
- * @param tombstoneNanos how long a deleted key is remembered before it may be collected
- * @param contentBytesMax a value by reference up to this size is fetched at once, a longer one when the application
- *     asks
- * @param convergenceSamples the number of peers that the estimate of convergence rests on; 0 for no estimate
+ * @param newsIntervalNanos the minimum time between rounds that send fresh updates
+ * @param hotIntervalNanos the time between rounds while rumours are being retransmitted
+ * @param quietRounds the number of rounds without a difference after which the agent backs off
+ * @param quietIntervalNanosMax the maximum time between rounds after back-off
+ * @param uniformShare the fraction of peers drawn uniformly, 0..1; the rest are biased towards fast, reliable peers
+ * @param newsMax the number of unsent rumours at which writes are rejected as busy
+ * @param datagramsPerContact the maximum number of datagrams per peer and round
+ * @param repairsPerInterval the maximum number of trie comparisons started per interval
+ * @param driftNanosMax how far a version may be ahead of this agent's clock
+ * @param tombstoneNanos the retention period: how long a tombstone is kept before it may be collected
+ * @param contentBytesMax large values up to this size are fetched eagerly, larger ones on demand
+ * @param convergenceSamples the sample size of the convergence estimate; 0 disables it
  */
 public record GossipSettings(
         int fanout,
@@ -35,7 +33,7 @@ public record GossipSettings(
         long tombstoneNanos,
         long contentBytesMax,
         int convergenceSamples) {
-    /** The largest fanout. */
+    /** The maximum fanout. */
     public static final int FANOUT_MAX = 31;
 
     private static final long MILLI = 1_000_000L;
@@ -48,11 +46,11 @@ public record GossipSettings(
             throw new IllegalArgumentException("uniform share " + uniformShare + " is not in 0..1");
         }
         if (intervalNanos < MILLI || newsIntervalNanos < 0 || hotIntervalNanos < MILLI) {
-            throw new IllegalArgumentException("an interval is below a millisecond");
+            throw new IllegalArgumentException("a gossip interval is shorter than a millisecond");
         }
     }
 
-    /** Returns the settings for a local network, with a round every 200 ms. */
+    /** Returns the defaults for a local network, with a round every 200 ms. */
     public static GossipSettings lan() {
         return new GossipSettings(
                 0,
@@ -90,8 +88,7 @@ public record GossipSettings(
     }
 
     /**
-     * Returns these settings for an agent that gets news in another way. It compares states only now and then, in case
-     * it missed something.
+     * Returns a copy with another back-off, for agents that get updates by multicast and gossip only for anti-entropy.
      */
     public GossipSettings withQuiet(int rounds, long intervalNanosMax) {
         return new GossipSettings(

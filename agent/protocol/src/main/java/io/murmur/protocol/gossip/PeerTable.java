@@ -1,84 +1,78 @@
 package io.murmur.protocol.gossip;
 
+import io.murmur.protocol.random.SplitMix64;
 import java.util.Arrays;
 
 /**
- * Remembers how fast and reliable peers are. The number of places is fixed, and a new peer replaces the one that had
- * its place. Averages are exponential with a weight of one eighth, as in TCP's estimate of the round trip (RFC 6298
- * §2).
+ * A direct-mapped cache of each peer's round-trip time and response rate. Both are exponential moving averages with a
+ * weight of 1/8, like TCP's smoothed round-trip time (RFC 6298 §2).
  */
 final class PeerTable {
     private static final float WEIGHT = 0.125f;
-    /** The assumed round trip of an unknown peer, neither good nor bad. */
+    /** The neutral round-trip time assumed for an unknown peer. */
     private static final float UNKNOWN_MICROS = 1_000;
 
-    /** The weight of a round trip that is shorter than the average. */
-    private static final float RELIEF = 0.25f;
+    /** The weight of a sample below the overall estimate. */
+    private static final float DECAY = 0.25f;
 
     private final long[] ids;
     private final float[] micros;
-    private final float[] answeredShare;
+    private final float[] responseRate;
     private float roundTripMicros;
 
-    /** @param places a power of two */
-    PeerTable(int places) {
-        ids = new long[places];
-        micros = new float[places];
-        answeredShare = new float[places];
+    /** @param slots the number of slots; a power of two */
+    PeerTable(int slots) {
+        ids = new long[slots];
+        micros = new float[slots];
+        responseRate = new float[slots];
         Arrays.fill(micros, UNKNOWN_MICROS);
-        Arrays.fill(answeredShare, 1);
+        Arrays.fill(responseRate, 1);
     }
 
-    void answered(long peer, long roundTripNanos) {
-        took(roundTripNanos);
-        int place = take(peer);
-        micros[place] += WEIGHT * (roundTripNanos / 1_000f - micros[place]);
-        answeredShare[place] += WEIGHT * (1 - answeredShare[place]);
+    void onResponse(long peer, long roundTripNanos) {
+        sample(roundTripNanos);
+        int slot = claimSlot(peer);
+        micros[slot] += WEIGHT * (roundTripNanos / 1_000f - micros[slot]);
+        responseRate[slot] += WEIGHT * (1 - responseRate[slot]);
     }
 
-    void missed(long peer) {
-        int place = take(peer);
-        answeredShare[place] -= WEIGHT * answeredShare[place];
+    void onTimeout(long peer) {
+        int slot = claimSlot(peer);
+        responseRate[slot] -= WEIGHT * responseRate[slot];
     }
 
-    /**
-     * Takes the duration of an exchange, or how long it has lasted at least. A longer one counts at once, a shorter one
-     * little by little.
-     */
-    void took(long roundTripNanos) {
+    /** Adds a round-trip sample, or a lower bound for one. The estimate rises immediately and decays gradually. */
+    void sample(long roundTripNanos) {
         float sample = roundTripNanos / 1_000f;
-        roundTripMicros += (sample > roundTripMicros ? 1 : RELIEF) * (sample - roundTripMicros);
+        roundTripMicros += (sample > roundTripMicros ? 1 : DECAY) * (sample - roundTripMicros);
     }
 
-    /** Returns how long exchanges take at the moment, over all peers. */
+    /** Returns the current round-trip estimate across all peers. */
     long roundTripNanos() {
         return (long) (roundTripMicros * 1_000);
     }
 
-    /**
-     * Returns the expected cost of an exchange in microseconds: its time, plus the same time for every expected
-     * failure.
-     */
+    /** Returns the expected cost of an exchange in microseconds: the round trip over the squared response rate. */
     float cost(long peer) {
-        int place = place(peer);
-        if (ids[place] != peer) {
+        int slot = slotOf(peer);
+        if (ids[slot] != peer) {
             return UNKNOWN_MICROS;
         }
-        float share = Math.max(0.05f, answeredShare[place]);
-        return micros[place] / (share * share);
+        float rate = Math.max(0.05f, responseRate[slot]);
+        return micros[slot] / (rate * rate);
     }
 
-    private int take(long peer) {
-        int place = place(peer);
-        if (ids[place] != peer) {
-            ids[place] = peer;
-            micros[place] = UNKNOWN_MICROS;
-            answeredShare[place] = 1;
+    private int claimSlot(long peer) {
+        int slot = slotOf(peer);
+        if (ids[slot] != peer) {
+            ids[slot] = peer;
+            micros[slot] = UNKNOWN_MICROS;
+            responseRate[slot] = 1;
         }
-        return place;
+        return slot;
     }
 
-    private int place(long peer) {
-        return (int) ((peer * 0x9E3779B97F4A7C15L) >>> 56) & (ids.length - 1);
+    private int slotOf(long peer) {
+        return (int) ((peer * SplitMix64.GAMMA) >>> 56) & (ids.length - 1);
     }
 }

@@ -5,11 +5,11 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 
 /**
- * The public keys of agents as contents that others can fetch. Members tell each other only ids, and a key that names its
- * writers needs more of them.
+ * Serves public keys through the large-value fetch protocol. Membership carries only ids, but an owned key needs its
+ * writers' full identities.
  *
- * <p>A public key is asked for by the agent's id and zeros in place of a hash. Earlier releases answer that they do not
- * have it.
+ * <p>The request uses the agent's id, padded with zeros, in place of a content hash. Agents of release 0.1 respond that
+ * they do not have it.
  */
 public final class PublicKeyContent {
     /** The length of a public key, in bytes. */
@@ -17,12 +17,12 @@ public final class PublicKeyContent {
 
     private PublicKeyContent() {}
 
-    /** Returns what stands for the public key of an agent where contents are named by their hashes. */
+    /** Returns the content id of an agent's public key. */
     public static Hash of(long agent) {
         return Hash.of(agent, 0, 0, 0);
     }
 
-    /** Returns whether these bytes are the public key that a name stands for. */
+    /** Returns whether {@code bytes} are the public key with this content id. */
     static boolean is(Hash name, byte[] bytes, Hasher hasher) {
         return name.equals(of(name.prefix()))
                 && bytes.length == BYTES

@@ -12,57 +12,57 @@ import io.murmur.protocol.state.Version;
 import io.murmur.protocol.wire.Children;
 import io.murmur.protocol.wire.DatagramLayout;
 import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.LeafSummaries;
 import io.murmur.protocol.wire.Message;
-import io.murmur.protocol.wire.Stamps;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds and repairs the difference between two states if neither side remembers the steps. Both sides walk down their
- * Merkle tries, sixteen children at a time, and skip every subtree with equal hashes. When a subtree is small enough,
- * one side lists its entries. The other side then sends what is missing there, and asks for what it lacks itself.
- * Agents of different groups compare only the half of the trie that the whole swarm shares.
+ * Anti-entropy: finds and repairs the difference between two states when neither lineage covers it. Both sides descend
+ * their Merkle tries, sixteen children at a time, and skip subtrees with equal hashes. Once a subtree is small enough,
+ * one side lists its entries; the other pushes what the list lacks and requests what it lacks itself. Agents of
+ * different groups compare only the swarm half of the trie.
  *
- * <p>Every answer depends on the question alone. So an agent remembers nothing between datagrams, and a lost one costs
- * only a later round. An agent whose collection watermark is behind its peer's drops here what the peer has collected.
- * It takes over the watermark once nothing else differs.
+ * <p>The descent is stateless: each response depends only on its request, so a lost datagram costs only a later round.
+ * An agent whose watermark is behind its peer's discards what the peer has collected, and adopts the watermark once
+ * nothing else differs.
  */
 public final class Repair {
-    /** The most entries that one answer sends. */
+    /** The maximum number of entries in one response. */
     private static final int PUSHES_MAX = 512;
-    /** From this many differences on, the states differ by writes that go on, and not by a loss. */
+    /** A delta of at least this many entries indicates ongoing writes rather than loss. */
     private static final int STREAM_MIN = 16;
 
     /**
-     * In a group many members offer the same entry at the same time. This many of them are asked for it, so that a lost
-     * answer costs no round.
+     * In a group, many members offer the same entry at once. It is requested from this many of them, so that one lost
+     * response does not cost a round.
      */
-    private static final int ASKED_IN_GROUP = 3;
+    private static final int REQUESTS_IN_GROUP = 3;
 
-    /** Up to this many bytes are sent without an offer, since the offer would cost about as much. */
-    private static final int UNASKED_BYTES_MAX = 400;
+    /** A delta up to this size is pushed directly, because offering it would cost about as much. */
+    private static final int PUSH_BYTES_MAX = 400;
 
-    /** An agent waits one part of this many of an interval for fragments before it asks another peer that offers them. */
-    private static final int PATIENCE_DIVISOR = 4;
+    /** Fragments are requested from another offering peer after 1/{@value} of an interval without progress. */
+    private static final int TIMEOUT_DIVISOR = 4;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final AgentContext local;
     private final GossipSettings settings;
-    private final Rumours rumours;
+    private final RumourQueue rumours;
     private final EntryMerger merger;
     private final Watermarks watermarks;
     private final Dissemination dissemination;
-    private @Nullable Wants wants;
+    private @Nullable PendingWants wants;
     private @Nullable Fragments fragments;
     private long intervalNanos = Long.MIN_VALUE;
-    private int begun;
+    private int started;
 
     Repair(
             AgentContext local,
             GossipSettings settings,
-            Rumours rumours,
+            RumourQueue rumours,
             EntryMerger merger,
             Watermarks watermarks,
             Dissemination dissemination) {
@@ -74,25 +74,22 @@ public final class Repair {
         this.dissemination = dissemination;
     }
 
-    /** Begins a comparison of tries with a peer, unless too many have begun in this interval. */
-    void begin(Reply reply, long peer) {
+    /** Starts a trie comparison with a peer, subject to the per-interval limit. */
+    void start(Reply reply, long peer) {
         if (merger.full()) {
             return;
         }
         if (intervalNanos == Long.MIN_VALUE || local.nowNanos() - intervalNanos >= settings.intervalNanos()) {
             intervalNanos = local.nowNanos();
-            begun = 0;
+            started = 0;
         }
-        if (begun++ < (merger.streaming() ? 1 : settings.repairsPerInterval())) {
+        if (started++ < (merger.streaming() ? 1 : settings.repairsPerInterval())) {
             local.observe(new Event.RepairBegan(peer));
             reply.say(nodes(0, 0, reply.reach()));
         }
     }
 
-    /**
-     * Compares sixteen subtrees of a peer with this agent's. It answers with the children or the entries of those that
-     * differ.
-     */
+    /** Compares a peer's sixteen subtree hashes, and responds with the children or entries of those that differ. */
     public void nodes(Message.Nodes message, Reply reply, DatagramReader header) {
         Scope reach = reply.reach();
         if (!reach.covers(message.path())) {
@@ -100,7 +97,7 @@ public final class Repair {
         }
         watermarks.adopt(header, reach);
         if (merger.full()) {
-            return; // every answer would invite entries
+            return; // any response would solicit entries
         }
         Trie<Entry> trie = local.state().trie();
         int depth = message.depth() + Children.BITS;
@@ -117,36 +114,33 @@ public final class Repair {
             if (!reach.covers(path) || hashAt(depth, path) == theirs) {
                 continue;
             }
-            if (theirs == 0 && watermarks.follow(header, reach) <= local.state().watermark()) {
+            if (theirs == 0
+                    && watermarks.forRepair(header, reach) <= local.state().watermark()) {
                 budget -= pushBelow(reply, depth, path, budget);
-            } else if (trie.sizeAt(depth, path) <= Stamps.MAX) {
+            } else if (trie.sizeAt(depth, path) <= LeafSummaries.MAX) {
                 reply.say(leaves(depth, path));
             } else {
                 reply.say(nodes(depth, path, reach));
                 if (reach == Scope.GROUP && merger.streaming()) {
-                    return; // all subtrees differ by what is on its way; the next comparison begins elsewhere
+                    return; // every subtree differs by what is in flight; the next repair starts at another child
                 }
             }
         }
     }
 
-    /**
-     * Compares a peer's list of a subtree with this agent's entries. It sends what the peer lacks, and asks for what
-     * this agent lacks.
-     */
+    /** Compares a peer's listing of a subtree, pushes what the peer lacks, and requests what this agent lacks. */
     public void leaves(Message.Leaves message, Reply reply, DatagramReader header) {
-        Stamps theirs = message.stamps();
+        LeafSummaries theirs = message.stamps();
         Scope reach = reply.reach();
-        long watermark = watermarks.follow(header, reach);
+        long watermark = watermarks.forRepair(header, reach);
         boolean behind = watermark > local.state().watermark();
         List<Entry> missing = new ArrayList<>();
         List<Entry> collected = new ArrayList<>();
         local.state().trie().forEachAt(message.depth(), message.path(), entry -> {
             int index = theirs.indexOf(entry.key().prefix());
-            boolean told = entry.scope().reaches(reach) && !underWay(entry.version(), reach);
-            if (told && (index < 0 || precedes(theirs, index, entry))) {
-                boolean gone =
-                        behind && entry.version() <= watermark; // the peer has collected it, and would not take it
+            boolean eligible = entry.scope().reaches(reach) && !inFlight(entry.version(), reach);
+            if (eligible && (index < 0 || precedes(theirs, index, entry))) {
+                boolean gone = behind && entry.version() <= watermark; // the peer has collected it and would reject it
                 (gone ? collected : missing).add(entry);
             }
         });
@@ -158,14 +152,14 @@ public final class Repair {
         for (int i = 0; i < theirs.size(); i++) {
             if (reach.covers(theirs.key(i))
                     && lacks(theirs.key(i), theirs.version(i), theirs.hash(i))
-                    && !underWay(theirs.version(i), reach)) {
-                ask(reply, theirs.key(i), theirs.version(i), 1);
+                    && !inFlight(theirs.version(i), reach)) {
+                request(reply, theirs.key(i), theirs.version(i), 1);
             }
         }
         watermarks.adopt(header, reach);
     }
 
-    /** Takes the offer of an entry, and asks for it if it is new. */
+    /** Handles an offer, and requests the entry if it is newer. */
     public void offer(Message.Offer message, Reply reply) {
         if (!reply.reach().covers(message.key())) {
             return;
@@ -181,23 +175,24 @@ public final class Repair {
             return;
         }
         if (fragments != null
-                && fragments.offered(message, reply, local.nowNanos(), settings.intervalNanos() / PATIENCE_DIVISOR)) {
+                && fragments.offered(message, reply, local.nowNanos(), settings.intervalNanos() / TIMEOUT_DIVISOR)) {
             return;
         }
-        boolean asked = ask(reply, message.key(), message.version(), local.group() == 0 ? 1 : ASKED_IN_GROUP);
+        boolean requested =
+                request(reply, message.key(), message.version(), local.group() == 0 ? 1 : REQUESTS_IN_GROUP);
         if (reply.reach() == Scope.GROUP) {
-            dissemination.offered(message, reply.to(), asked);
+            dissemination.offered(message, reply.to(), requested);
         }
     }
 
-    /** Sends an entry that a peer asks for. */
-    public void want(Message.Want message, Reply reply, DatagramReader header) {
+    /** Responds to a request for an entry. */
+    public void onWant(Message.Want message, Reply reply, DatagramReader header) {
         Entry entry = reply.reach().covers(message.key()) ? find(message.key()) : null;
         if (entry == null) {
             return;
         }
-        boolean begins = message.offset() == 0; // who waits for the rest asks again
-        if (begins && dissemination.defersEntry(entry, header.sender(), reply.to())) {
+        boolean fromStart = message.offset() == 0; // a peer that is waiting for later fragments retries
+        if (fromStart && dissemination.defersEntry(entry, header.sender(), reply.to())) {
             return;
         }
         if (message.offset() > 0 || !reply.push(hopsTo(entry), entry)) {
@@ -205,8 +200,8 @@ public final class Repair {
         }
     }
 
-    /** Takes a part of an entry that is longer than a datagram. */
-    public void fragment(Message.Fragment message, Reply reply, DatagramReader header) {
+    /** Handles a fragment, and merges the entry once it is reassembled. */
+    public void onFragment(Message.Fragment message, Reply reply, DatagramReader header) {
         if (!reply.reach().covers(message.key())) {
             return;
         }
@@ -219,63 +214,62 @@ public final class Repair {
             open = new Fragments();
             fragments = open;
         }
-        Fragments.Whole whole = open.take(message, reply, local.nowNanos());
-        if (whole != null) {
-            byte[] bytes = whole.bytes().toArray();
+        Fragments.Assembled assembled = open.accept(message, reply, local.nowNanos());
+        if (assembled != null) {
+            byte[] bytes = assembled.bytes().toArray();
             Entry entry = local.tools().entries().decode(bytes, 0, bytes.length);
             if (entry != null) {
-                merger.take(new Message.Push(Gossip.HOPS_UNKNOWN, entry, whole.context()), header, reply.reach());
+                merger.mergeReceived(
+                        new Message.Push(Gossip.HOPS_UNKNOWN, entry, assembled.context()), header, reply.reach());
             }
         }
     }
 
-    /** Asks again for fragments that did not come. Called once a round. */
-    void refresh() {
-        if (wants != null && wants.areOver(local.nowNanos())) {
+    /** Expires pending requests and retries stalled reassemblies. Called once per round. */
+    void tick() {
+        if (wants != null && wants.allExpired(local.nowNanos())) {
             wants = null;
         }
         if (fragments != null) {
-            fragments.refresh(local, settings.intervalNanos());
+            fragments.retryStalled(local, settings.intervalNanos());
         }
     }
 
     /**
-     * Sends a peer entries that it lacks. Short ones go at once. Long ones are only offered, since other peers may be
-     * about to send them as well.
+     * Sends a delta to a peer. A small one is pushed. A large one is only offered, because other peers may be about to
+     * send it too.
      *
-     * @param offeredHot whether the peer has just been offered this agent's rumours
+     * @param rumoursSent whether the peer has just been sent this agent's rumours
      */
-    void give(Reply reply, List<Entry> entries, boolean offeredHot) {
+    void sendDelta(Reply reply, List<Entry> entries, boolean rumoursSent) {
         boolean streaming = entries.size() >= STREAM_MIN;
         List<Entry> lacking = new ArrayList<>(entries.size());
         int bytes = 0;
         for (Entry entry : entries) {
-            boolean offered = offeredHot && rumours.hopsOf(entry, -1) >= 0;
-            boolean told = travels(entry.version()) || (streaming && underWay(entry.version(), reply.reach()));
-            if (!offered && !told) {
+            boolean offered = rumoursSent && rumours.hopsOf(entry, -1) >= 0;
+            boolean arriving = inMulticast(entry.version()) || (streaming && inFlight(entry.version(), reply.reach()));
+            if (!offered && !arriving) {
                 lacking.add(entry);
                 bytes += entry.heldLength();
             }
         }
-        if (bytes <= UNASKED_BYTES_MAX) {
+        if (bytes <= PUSH_BYTES_MAX) {
             pushAll(reply, lacking, lacking.size());
         } else {
             lacking.forEach(entry -> reply.say(offer(entry)));
         }
     }
 
-    /**
-     * Returns whether an entry is probably on its way to everyone along the tree. A repair would only send it twice.
-     */
-    private boolean travels(long version) {
-        long wayNanos = dissemination.travelNanos();
-        return wayNanos > 0 && local.wallNanos() - Version.millis(version) * NANOS_PER_MILLI < wayNanos;
+    /** Returns whether an entry is probably still being multicast along the tree, so a repair would duplicate it. */
+    private boolean inMulticast(long version) {
+        long travelNanos = dissemination.travelNanos();
+        return travelNanos > 0 && local.wallNanos() - Version.millis(version) * NANOS_PER_MILLI < travelNanos;
     }
 
     private int pushBelow(Reply reply, int depth, long path, int max) {
         List<Entry> entries = new ArrayList<>();
         local.state().trie().forEachAt(depth, path, entry -> {
-            if (entries.size() < max && !underWay(entry.version(), reply.reach())) {
+            if (entries.size() < max && !inFlight(entry.version(), reply.reach())) {
                 entries.add(entry);
             }
         });
@@ -292,12 +286,10 @@ public final class Repair {
         }
     }
 
-    /**
-     * Returns whether an entry is probably on its way, along the tree or straight from its writer, and needs no repair.
-     */
-    private boolean underWay(long version, Scope reach) {
-        return travels(version)
-                || (reach == Scope.GROUP && merger.deliveryDelay().underWay(version));
+    /** Returns whether an entry is probably in flight, along the tree or directly from its writer. */
+    private boolean inFlight(long version, Scope reach) {
+        return inMulticast(version)
+                || (reach == Scope.GROUP && merger.deliveryDelay().inFlight(version));
     }
 
     private int hopsTo(Entry entry) {
@@ -305,22 +297,19 @@ public final class Repair {
         return hops == Gossip.HOPS_UNKNOWN ? hops : hops + 1;
     }
 
-    /**
-     * Asks for an entry. Returns false if enough peers are asked already, or if there is no room to ask in this
-     * interval.
-     */
-    private boolean ask(Reply reply, long key, long version, int peersMax) {
-        Wants open = wants;
+    /** Requests an entry. Returns false if enough requests for it are pending, or if the send budget is exhausted. */
+    private boolean request(Reply reply, long key, long version, int peersMax) {
+        PendingWants open = wants;
         if (open == null) {
-            open = new Wants();
+            open = new PendingWants();
             wants = open;
         }
-        boolean asks = local.limiter().hasRoom()
+        boolean sends = local.limiter().hasBudget()
                 && open.open(key, version, peersMax, local.nowNanos(), settings.intervalNanos() / 2);
-        if (asks) {
+        if (sends) {
             reply.say(new Message.Want(key, 0));
         }
-        return asks;
+        return sends;
     }
 
     private boolean lacks(long key, long version, long hash) {
@@ -334,7 +323,7 @@ public final class Repair {
         return mine.hash().prefix() != hash;
     }
 
-    private static boolean precedes(Stamps theirs, int index, Entry mine) {
+    private static boolean precedes(LeafSummaries theirs, int index, Entry mine) {
         int order = Long.compareUnsigned(theirs.version(index), mine.version());
         return order < 0 || (order == 0 && theirs.hash(index) != mine.hash().prefix());
     }
@@ -356,8 +345,8 @@ public final class Repair {
     private Message.Nodes nodes(int depth, long path, Scope reach) {
         long[] prefixes = new long[Children.COUNT];
         for (int child = 0; child < prefixes.length; child++) {
-            long place = childPath(depth, path, child);
-            prefixes[child] = reach.covers(place) ? hashAt(depth + Children.BITS, place) : 0;
+            long prefix = childPath(depth, path, child);
+            prefixes[child] = reach.covers(prefix) ? hashAt(depth + Children.BITS, prefix) : 0;
         }
         return new Message.Nodes(depth, path, Children.of(prefixes));
     }
@@ -369,11 +358,11 @@ public final class Repair {
     private Message.Leaves leaves(int depth, long path) {
         List<Entry> entries = new ArrayList<>();
         local.state().trie().forEachAt(depth, path, entry -> {
-            if (entries.size() < Stamps.MAX) {
+            if (entries.size() < LeafSummaries.MAX) {
                 entries.add(entry);
             }
         });
-        return new Message.Leaves(depth, path, Stamps.of(entries));
+        return new Message.Leaves(depth, path, LeafSummaries.of(entries));
     }
 
     private static long childPath(int depth, long path, int child) {

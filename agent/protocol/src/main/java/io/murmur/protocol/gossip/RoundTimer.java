@@ -4,8 +4,8 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
 
 /**
- * Plans the next gossip round. There is one timer. News brings it forward, so that a write is told at once. In a swarm
- * without differences the rounds move further and further apart.
+ * Schedules gossip rounds on a single timer. Fresh updates expedite the next round, so a write is sent immediately.
+ * While no differences are seen, the interval backs off exponentially.
  */
 final class RoundTimer {
     private static final int DOUBLINGS_MAX = 16;
@@ -16,23 +16,25 @@ final class RoundTimer {
     private long dueNanos = Long.MAX_VALUE;
     private long roundNanos = Long.MIN_VALUE;
     private int quiet;
-    private boolean stirred = true;
-    /** How quiet the agent was before a mere difference woke it up; 0 if something else did, or if it is quiet. */
+    private boolean active = true;
+    /**
+     * The quiet-round count before a root mismatch ended the back-off; 0 if something else did, or while backed off.
+     */
     private int quietBefore;
 
-    private long restedNanos = Long.MIN_VALUE;
+    private long resumedNanos = Long.MIN_VALUE;
 
     RoundTimer(AgentContext local, GossipSettings settings) {
         this.local = local;
         this.settings = settings;
     }
 
-    /** Plans the first round at a random moment of the interval. */
+    /** Schedules the first round at a random offset within the interval. */
     void start() {
-        plan((long) (local.random().nextDouble() * settings.intervalNanos()));
+        schedule((long) (local.random().nextDouble() * settings.intervalNanos()));
     }
 
-    /** Returns whether the timer that fired is the one that was planned last. */
+    /** Returns whether the timer that fired is the latest one, and if so consumes it. */
     boolean isDue(long firedTurn) {
         if (firedTurn != turn) {
             return false;
@@ -41,40 +43,37 @@ final class RoundTimer {
         return true;
     }
 
-    /** Notes that a round begins that tells something. */
-    void begin() {
+    /** Records that a round is starting. */
+    void roundStarted() {
         roundNanos = local.nowNanos();
     }
 
     /**
-     * Brings the next round forward and wakes the agent up, because there is something to tell.
+     * Expedites the next round and marks the agent as active.
      *
-     * @param leastNanos the least time between two rounds
+     * @param spacingNanos the minimum time between two rounds
      */
-    void hasten(long leastNanos) {
+    void expedite(long spacingNanos) {
         quietBefore = 0;
-        stirred = true;
-        bringForward(leastNanos);
+        active = true;
+        bringForward(spacingNanos);
     }
 
-    /**
-     * Brings the next round forward. It comes at once, or as soon as rounds may follow each other. A quiet agent stays
-     * quiet.
-     */
-    void bringForward(long leastNanos) {
+    /** Expedites the next round, to {@code spacingNanos} after the previous one at the earliest. Back-off continues. */
+    void bringForward(long spacingNanos) {
         if (local.peers() == 0) {
             return;
         }
         long since = roundNanos == Long.MIN_VALUE ? Long.MAX_VALUE : local.nowNanos() - roundNanos;
-        long delay = Math.max(0, leastNanos - since);
+        long delay = Math.max(0, spacingNanos - since);
         if (local.nowNanos() + delay < dueNanos) {
-            plan(delay);
+            schedule(delay);
         }
     }
 
-    /** Wakes up an agent that had backed off, because it met a difference. */
-    void stir() {
-        stirred = true;
+    /** Ends the back-off after a root mismatch. */
+    void wake() {
+        active = true;
         if (backedOff()) {
             quietBefore = quiet;
             quiet = settings.quietRounds();
@@ -83,67 +82,68 @@ final class RoundTimer {
     }
 
     /**
-     * Lets an agent back off again if only a difference woke it up, and that is on its way to everyone. Returns false
-     * if something else woke it, or if it did so a moment ago, since it may have met another difference since.
+     * Resumes the back-off if only a root mismatch ended it; the caller knows that updates are in flight. Returns false
+     * if something else ended it, or if it was already resumed within {@code travelNanos}, because the mismatch may then
+     * have another cause.
      *
-     * @param wayNanos how long an entry travels to all agents
+     * @param travelNanos the time for an entry to reach all agents
      */
-    boolean rest(long wayNanos) {
-        boolean again = restedNanos != Long.MIN_VALUE && local.nowNanos() - restedNanos < wayNanos;
+    boolean resumeBackOff(long travelNanos) {
+        boolean again = resumedNanos != Long.MIN_VALUE && local.nowNanos() - resumedNanos < travelNanos;
         if (quietBefore == 0 || again) {
             return false;
         }
         quiet = quietBefore;
         quietBefore = 0;
-        stirred = false;
-        restedNanos = local.nowNanos();
+        active = false;
+        resumedNanos = local.nowNanos();
         return true;
     }
 
     /**
-     * Ends a round. It was quiet if nothing happened since the last one.
+     * Completes a round, which counts as quiet if nothing happened since the previous one.
      *
-     * @param roundsAwake for how many rounds at least an agent stays awake
+     * @param roundsAwake the minimum number of rounds between any activity and back-off
      */
-    void passed(int roundsAwake) {
-        quiet = stirred ? Math.min(quiet, Math.max(0, settings.quietRounds() - roundsAwake)) : quiet + 1;
+    void roundCompleted(int roundsAwake) {
+        quiet = active ? Math.min(quiet, Math.max(0, settings.quietRounds() - roundsAwake)) : quiet + 1;
         quietBefore = backedOff() ? 0 : quietBefore;
-        stirred = false;
+        active = false;
     }
 
-    /** Ends a round of an agent that has no peers. */
-    void passedAlone() {
+    /** Completes a round of an agent without peers. */
+    void roundSkipped() {
         quiet++;
     }
 
-    /** Returns whether the agent has backed off. Then its rounds are few and small. */
+    /** Returns whether the agent has backed off to infrequent rounds with a single peer. */
     boolean backedOff() {
         return quiet > settings.quietRounds();
     }
 
-    /** Plans the next round of an agent with news that no round has told. */
-    void planSoon(long leastNanos) {
-        plan(leastNanos);
+    /** Schedules the next round when unsent updates remain. */
+    void scheduleSoon(long spacingNanos) {
+        schedule(spacingNanos);
     }
 
-    /** Plans the next round of an agent that still has something to tell. */
-    void planHot() {
-        plan(local.random().jittered(settings.hotIntervalNanos()));
+    /** Schedules the next round when updates need retransmission. */
+    void scheduleHot() {
+        schedule(local.random().jittered(settings.hotIntervalNanos()));
     }
 
-    /** Plans the next round of an agent that waits for something, however quiet the swarm is. */
-    void planAwake() {
-        plan(local.random().jittered(settings.intervalNanos()));
+    /** Schedules the next round at the base interval, ignoring back-off, so that retries can run. */
+    void scheduleActive() {
+        schedule(local.random().jittered(settings.intervalNanos()));
     }
 
-    /** Plans the next round of an agent with nothing to tell. */
-    void planCalm() {
+    /** Schedules the next round when nothing is pending. */
+    void scheduleIdle() {
         int doublings = Math.clamp(quiet - settings.quietRounds(), 0, DOUBLINGS_MAX);
         long delay = Math.min(settings.intervalNanos() << doublings, settings.quietIntervalNanosMax());
-        plan(local.random().jittered(delay));
+        schedule(local.random().jittered(delay));
     }
 
-    private void plan(long delayNanos) {
+    private void schedule(long delayNanos) {
         turn++;
         dueNanos = local.nowNanos() + delayNanos;
         local.schedule(delayNanos, Timer.token(Timer.ROUND, turn));

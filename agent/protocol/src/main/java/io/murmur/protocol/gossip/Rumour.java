@@ -5,11 +5,11 @@ import io.murmur.protocol.wire.CreationContext;
 import io.murmur.protocol.wire.DatagramWriter;
 import org.jspecify.annotations.Nullable;
 
-/** An entry that is still being told. It is a link of the chain in {@link Rumours}. */
+/** An entry that is still being gossiped; a node of the linked list in {@link RumourQueue}. */
 final class Rumour {
     final Entry entry;
     final short hops;
-    byte roundsTold;
+    byte roundsSent;
 
     @Nullable
     Rumour next;
@@ -20,15 +20,15 @@ final class Rumour {
     }
 
     /**
-     * Puts the rumour into a datagram. It goes whole if it is new and few agents have it yet, and if the datagram takes
-     * entries. Otherwise it is offered. Returns false if there is no room.
+     * Appends the rumour to a datagram. It is pushed on its first round if few agents can have it yet and the datagram
+     * accepts it; otherwise it is offered. Returns false if it does not fit.
      */
-    boolean tell(DatagramWriter datagram, int hopsInline, @Nullable CreationContext context) {
-        boolean whole = roundsTold == 0
+    boolean appendTo(DatagramWriter datagram, int hopsInline, @Nullable CreationContext context) {
+        boolean inline = roundsSent == 0
                 && hops < hopsInline
-                && datagram.takesEntries()
+                && datagram.acceptsEntries()
                 && DatagramWriter.pushBytes(entry) < datagram.capacity();
-        return whole
+        return inline
                 ? datagram.push(hops + 1, entry, context)
                 : datagram.offer(entry.key().prefix(), entry.version(), entry.owner());
     }

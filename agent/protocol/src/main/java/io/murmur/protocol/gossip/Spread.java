@@ -1,29 +1,27 @@
 package io.murmur.protocol.gossip;
 
 /**
- * Calculates how far and how long news must travel in a swarm of a given size.
+ * Derives the fanout, hop limits and retransmission rounds from the swarm size.
  *
- * <p>With push and pull to k peers, the number of informed agents grows by a factor of 2k+1 a round while it is small.
- * So most of n agents know after log_{2k+1} n rounds. With push alone it grows by k+1, and the last agents need ln n /
- * k more rounds (Karp et al. 2000, §2).
+ * <p>With push-pull to k peers, the number of informed agents initially grows by a factor of 2k+1 per round, so most of
+ * n agents are informed after log_{2k+1} n rounds. With push alone it grows by k+1, and the last agents need another ln
+ * n / k rounds (Karp et al. 2000, §2).
  *
- * @param contacts the number of peers in a round
+ * @param contacts the number of peers per round
  * @param peers the number of live peers; at least 1
  */
 record Spread(int contacts, int peers) {
-    /** The fanout that an agent chooses without loss. */
+    /** The automatic fanout without loss. */
     private static final int BASE = 3;
-    /** In a swarm up to this size, the writer tells all others itself. */
+    /** With up to this many peers, a writer pushes directly to all of them. */
     private static final int DIRECT_MAX = 12;
-    /** The hops and rounds beyond the expected number. */
+    /** The safety margin added to the expected hops and rounds. */
     private static final int MARGIN = 2;
 
     /**
-     * Returns the figures for a swarm.
-     *
-     * @param fanout the configured fanout, or 0 to let the agent choose
+     * @param fanout the configured fanout, or 0 for automatic
      * @param peers the number of live peers; at least 1
-     * @param loss the observed share of unanswered digests, 0..1
+     * @param loss the observed fraction of digests without a response, 0..1
      */
     static Spread of(int fanout, int peers, double loss) {
         return new Spread(Math.min(fanout > 0 ? fanout : tuned(peers, loss), peers), peers);
@@ -34,39 +32,39 @@ record Spread(int contacts, int peers) {
     }
 
     /**
-     * Returns the number of peers for a round, if some did not answer in the round before. They are made up for, so
-     * that loss costs datagrams and hardly any rounds. The fanout at most doubles.
+     * Returns the fanout after {@code missed} peers failed to respond in the previous round. Each is replaced, up to
+     * twice the fanout, so that loss costs datagrams rather than rounds.
      */
     int contactsAfter(int missed) {
         return Math.min(contacts + Math.min(missed, contacts), Math.min(peers, GossipSettings.FANOUT_MAX));
     }
 
     /**
-     * Returns the hops up to which news is sent whole, since hardly any peer has it yet. After them it is only offered.
+     * Returns the hop count below which an entry is pushed, because few peers have it yet. Beyond it, it is offered.
      */
     int hopsInline() {
         return direct() ? 1 : Math.max(1, (int) Math.round(logSize() / Math.log(2 * contacts + 1)) - 1);
     }
 
-    /** Returns the hops after which news is not passed on. By then most agents know it, and digests find the others. */
+    /** Returns the hop count at which forwarding stops. Most agents have the entry by then; digests find the rest. */
     int hops() {
         return direct() ? 1 : (int) Math.ceil(logSize() / Math.log(contacts + 1)) + MARGIN;
     }
 
-    /** Returns in how many rounds an agent tells a piece of news. */
+    /** Returns the number of rounds in which an agent sends each rumour. */
     int rounds() {
         return direct() ? 1 : (int) Math.ceil(logSize() / contacts) + MARGIN;
     }
 
     /**
-     * Returns whether news is passed on after so many hops. Repaired news is, because the rounds did not reach all
+     * Returns whether to forward an entry with this hop count. Repaired entries are forwarded: rumours missed some
      * agents.
      */
-    boolean tellsOn(int travelled) {
+    boolean forwards(int travelled) {
         return !direct() && (travelled < hops() || travelled == Gossip.HOPS_UNKNOWN);
     }
 
-    /** Returns whether a writer tells all others itself. */
+    /** Returns whether a writer pushes directly to every peer. */
     boolean direct() {
         return contacts == peers;
     }

@@ -1,6 +1,6 @@
 package io.murmur.protocol.gossip;
 
-import io.murmur.protocol.ending.EndingKeys;
+import io.murmur.protocol.ending.KeyExpirer;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.Extension;
@@ -14,37 +14,35 @@ import io.murmur.protocol.wire.DatagramReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when deleted keys may be forgotten. Every state has a watermark, and tombstones behind it are collected. An
- * agent raises its watermark only after the swarm has been whole for a retention. That means that nobody was dead, and
- * that the agent agreed with a peer a moment ago. It raises the watermark in steps of an eighth of the retention, so
- * that all agents arrive at the same one.
+ * Decides when tombstones may be collected. Each state has a watermark, up to which its tombstones are dropped. An
+ * agent raises it only after no member has been dead for a full retention period, and only if its root recently matched
+ * a peer's. It moves in steps of 1/8 of the retention, so that all agents compute the same value.
  *
- * <p>An agent that was away meets a higher watermark when it returns. Entries behind it that only this agent holds were
- * deleted in the meantime. {@link Repair} drops them before the agent takes over the watermark. Until then it takes
- * such old entries only from peers that have the higher watermark. Others may have been away too, and would bring back
- * what it has dropped.
+ * <p>An agent that returns from an outage finds a higher watermark. Entries below it that only this agent has were
+ * deleted in the meantime, and {@link Repair} discards them before the watermark is adopted. Until then, the agent
+ * accepts such old entries only from peers with the higher watermark. Other peers may have been away too, and would
+ * resurrect what it has discarded.
  *
- * <p>Each group raises its own watermark, which covers all entries of the group. So the watermark of another group has
- * an effect on entries of the whole swarm only, and only if this agent could raise its own. Otherwise it counts as no
- * higher than the own.
+ * <p>Each group raises its own watermark, which covers all of its entries. Another group's watermark therefore affects
+ * only swarm-scoped entries, and only if this agent could raise its own. Otherwise it is capped at the local one.
  */
-final class Watermarks implements EndingKeys.Completeness {
+final class Watermarks implements KeyExpirer.Completeness {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int STEPS = 8;
 
     private final AgentContext local;
     private final GossipSettings settings;
     private final Extension extension;
-    private long wholeNanos = Long.MIN_VALUE;
+    private long intactSinceNanos = Long.MIN_VALUE;
     private long agreedNanos = Long.MIN_VALUE / 2;
     private @Nullable Ahead ahead;
 
     /**
-     * A watermark above this agent's.
+     * A watermark above the local one.
      *
-     * @param metNanos when a peer with this watermark was last met
+     * @param seenNanos when it was last seen from a peer
      */
-    private record Ahead(long watermark, long metNanos) {}
+    private record Ahead(long watermark, long seenNanos) {}
 
     Watermarks(AgentContext local, GossipSettings settings, Extension extension) {
         this.local = local;
@@ -52,7 +50,7 @@ final class Watermarks implements EndingKeys.Completeness {
         this.extension = extension;
     }
 
-    /** Notes that a member of the group holds the same state. */
+    /** Records that a group member has the same root. */
     void agreed() {
         agreedNanos = local.nowNanos();
     }
@@ -62,32 +60,32 @@ final class Watermarks implements EndingKeys.Completeness {
     }
 
     /**
-     * Returns the watermark up to which old entries of a peer are refused. It is none if no honest clock would have set
-     * it. A higher watermark of this agent's group is remembered. One of another group counts as no higher than this
-     * agent's own.
+     * Returns the peer's effective watermark for merging its entries. An implausible one counts as none. A higher one
+     * from this group is remembered; one from another group is capped at the local watermark.
      */
-    long meet(DatagramReader header, Scope reach) {
+    long forMerge(DatagramReader header, Scope reach) {
         return reach == Scope.GROUP
-                ? met(header)
-                : Math.min(believed(header), local.state().watermark());
+                ? observe(header)
+                : Math.min(validated(header), local.state().watermark());
     }
 
     /**
-     * Returns the watermark up to which a repair drops what the peer does not hold, if it is higher than this agent's.
+     * Returns the peer's effective watermark for a repair. If it is higher, older entries that the peer lacks are
+     * discarded.
      */
-    long follow(DatagramReader header, Scope reach) {
-        return reach == Scope.GROUP || (settled() && extension.isWhole()) ? met(header) : meet(header, reach);
+    long forRepair(DatagramReader header, Scope reach) {
+        return reach == Scope.GROUP || (settled() && extension.isWhole()) ? observe(header) : forMerge(header, reach);
     }
 
-    private long met(DatagramReader header) {
-        long theirs = believed(header);
+    private long observe(DatagramReader header) {
+        long theirs = validated(header);
         if (theirs > local.state().watermark() && theirs >= ahead()) {
             ahead = new Ahead(theirs, local.nowNanos());
         }
         return theirs;
     }
 
-    private long believed(DatagramReader header) {
+    private long validated(DatagramReader header) {
         long theirs = header.watermark();
         if (theirs <= Version.NEVER) {
             return Version.NEVER;
@@ -97,8 +95,8 @@ final class Watermarks implements EndingKeys.Completeness {
     }
 
     /**
-     * Returns whether an entry is behind a higher watermark that this agent is about to take over, and its sender is
-     * not as far.
+     * Returns whether an entry is below a higher watermark that is about to be adopted, and its sender has not reached
+     * it.
      */
     boolean overtaken(Entry entry, long theirs) {
         long higher = ahead();
@@ -106,55 +104,53 @@ final class Watermarks implements EndingKeys.Completeness {
     }
 
     /**
-     * Returns the highest watermark above this agent's that it met lately. It is forgotten after a while: if all agents
-     * with it are gone, nobody knows what they collected, and the others must be able to agree without them.
+     * Returns the highest recently seen watermark above the local one. It times out: if every agent that had it is
+     * gone, what they collected is unknown, and the others must still be able to converge.
      */
     private long ahead() {
-        if (ahead != null && (ahead.watermark <= local.state().watermark() || late(ahead.metNanos))) {
+        if (ahead != null && (ahead.watermark <= local.state().watermark() || isStale(ahead.seenNanos))) {
             ahead = null;
         }
         return ahead == null ? Version.NEVER : ahead.watermark;
     }
 
-    private boolean late(long nanos) {
+    private boolean isStale(long nanos) {
         return local.nowNanos() - nanos > settings.quietIntervalNanosMax();
     }
 
-    /** Takes over the watermark of a peer if it is to be followed and the entries are the same. */
+    /** Adopts a peer's higher watermark if it may be followed and both sides have the same entries. */
     void adopt(DatagramReader header, Scope reach) {
         State state = local.state();
-        long theirs = follow(header, reach);
-        if (theirs > state.watermark() && header.rootIs(under(theirs, reach))) {
+        long theirs = forRepair(header, reach);
+        if (theirs > state.watermark() && header.rootIs(rootUnder(theirs, reach))) {
             local.state(state.adopt(theirs));
         }
     }
 
-    /**
-     * Returns the root that this agent's entries have with another watermark. The root of the swarm's entries has none.
-     */
-    private Hash under(long theirs, Scope reach) {
+    /** Returns the root that the local entries would have under another watermark. The swarm root includes none. */
+    private Hash rootUnder(long theirs, Scope reach) {
         Hasher hasher = local.tools().hasher();
         return reach == Scope.SWARM
                 ? local.root(reach)
                 : hasher.root(local.state().trie().hash(hasher), theirs);
     }
 
-    /** Begins a new retention if the agent's machine slept for long, since it did not see which members were away. */
+    /** Restarts the retention period after a long suspend, during which member failures went unobserved. */
     void slept(long nanos) {
         if (nanos > settings.quietIntervalNanosMax()) {
-            wholeNanos = local.nowNanos();
+            intactSinceNanos = local.nowNanos();
         }
     }
 
     /**
-     * Raises the watermark if there is something to collect and the swarm has been whole for a retention. Before that,
-     * an agent that returned from an outage or a partition may have missed deletions, and may agree with others that
-     * missed them too.
+     * Raises the watermark if there are tombstones to collect and the swarm has been intact for a retention period.
+     * Before that, an agent that is back from an outage or partition may have missed deletions, and may match peers
+     * that missed them too.
      */
     void raise() {
         State state = local.state();
-        if (wholeNanos == Long.MIN_VALUE || misses()) {
-            wholeNanos = local.nowNanos();
+        if (intactSinceNanos == Long.MIN_VALUE || mayLackEntries()) {
+            intactSinceNanos = local.nowNanos();
         }
         if (state.tombstones() == 0 || !settled() || ahead() != Version.NEVER) {
             return;
@@ -172,31 +168,28 @@ final class Watermarks implements EndingKeys.Completeness {
         }
     }
 
-    /**
-     * Returns whether some agent may hold entries that this one has not heard of. An agent without peers cannot know of
-     * dead members.
-     */
-    private boolean misses() {
+    /** Returns whether an unreachable agent may have entries that this one lacks. Without peers, that is unknown. */
+    private boolean mayLackEntries() {
         return local.roster().dead() > 0 || local.peers() == 0 || !extension.isWhole();
     }
 
-    /**
-     * Returns whether this agent's group has been whole for a retention, and this agent holds the same as the others.
-     */
+    /** Returns whether the group has been intact for a retention period, and this agent is in sync with it. */
     private boolean settled() {
-        return wholeFor(settings.tombstoneNanos());
+        return intactFor(settings.tombstoneNanos());
     }
 
     /**
-     * Returns whether this agent holds everything that any member wrote until a moment ago. It takes a shorter time for
-     * that than {@link #settled}, so that a key that has ended is deleted before a watermark passes its tombstone.
+     * Requires a shorter intact period than {@link #settled}, so that an expired key is deleted before the watermark
+     * passes its tombstone.
      */
     @Override
     public boolean isComplete() {
-        return wholeFor(settings.tombstoneNanos() / STEPS);
+        return intactFor(settings.tombstoneNanos() / STEPS);
     }
 
-    private boolean wholeFor(long nanos) {
-        return wholeNanos != Long.MIN_VALUE && local.nowNanos() - wholeNanos >= nanos && !late(agreedNanos);
+    private boolean intactFor(long nanos) {
+        return intactSinceNanos != Long.MIN_VALUE
+                && local.nowNanos() - intactSinceNanos >= nanos
+                && !isStale(agreedNanos);
     }
 }

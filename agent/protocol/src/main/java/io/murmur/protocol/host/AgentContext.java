@@ -15,8 +15,8 @@ import io.murmur.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the parts of one agent share: its identity, its roster and state, the time of the current input, its random
- * numbers, and its way to the host. All that it sends passes a {@link SendLimiter}.
+ * The state that an agent's components share: identity, roster, entries, input time, random numbers and the host. Every
+ * outgoing datagram passes through its {@link SendLimiter}.
  */
 public final class AgentContext {
     private static final int DRAWS_MAX = 64;
@@ -34,26 +34,24 @@ public final class AgentContext {
     private long nowNanos;
     private Lifecycle lifecycle = Lifecycle.NEW;
 
-    /** Null while the extension asks for nothing. */
-    private @Nullable Wishes wishes;
+    /** Null while no action is queued. */
+    private @Nullable PendingActions pending;
 
-    /** Null until something is known of a wall clock. Until then the time of inputs is the wall clock's. */
-    private @Nullable ClockComparison comparison;
+    /** Null until there is any wall-clock information. Until then, input time serves as the wall clock. */
+    private @Nullable ClockSkew clockSkew;
 
-    /** Null until a long link is opened. */
+    /** Null until the first long link is opened. */
     private @Nullable LongLinks links;
 
-    /** Null until an entry comes with a creation context. */
+    /** Null until an entry arrives with a creation context. */
     private @Nullable CreationContexts contexts;
 
     /**
-     * The context of an agent that has not started.
+     * Creates the context of an agent that has not started.
      *
-     * @param id the agent's identifier
-     * @param allowance the limit on datagrams
-     * @param roster the members that the agent knows; it must be one of them
-     * @param state the state to begin with
-     * @param clock gives versions; it must be ahead of every version that this agent ever gave
+     * @param allowance the rate limit on outgoing datagrams
+     * @param roster the initial members, including this agent
+     * @param clock issues versions; must be ahead of every version that this agent has ever issued
      */
     public AgentContext(
             long id,
@@ -74,22 +72,22 @@ public final class AgentContext {
         this.limiter = new SendLimiter(this, allowance);
     }
 
-    // --- the agent and its group -----------------------------------------------------------------------------------
+    // --- identity and group ----------------------------------------------------------------------------------------
 
     public long id() {
         return id;
     }
 
-    /** Returns the group of this agent, or 0. The roster lists this group, and is compared with its members only. */
+    /** Returns this agent's group, or 0. The roster lists this group, and is synchronised only within it. */
     public long group() {
         return group;
     }
 
     /**
-     * Makes this agent a member of another group. The state stays as it is, which is right for a founder, and for a
-     * group that splits. An agent that joins others brings only what {@link State#carried} leaves of its state.
+     * Moves this agent to another group. The state is left unchanged, which is correct when bootstrapping or splitting
+     * a group. An agent that joins an existing group must reduce its state with {@link State#carried}.
      *
-     * @param members the members of that group; this agent must be one of them
+     * @param members the members of the new group, including this agent
      */
     public void changeGroup(long next, Roster members) {
         group = next;
@@ -100,7 +98,7 @@ public final class AgentContext {
         return lifecycle;
     }
 
-    /** Enters another stage of life. */
+    /** Moves to another lifecycle state, and reports the change. */
     public void enter(Lifecycle next) {
         if (lifecycle != next) {
             lifecycle = next;
@@ -110,11 +108,11 @@ public final class AgentContext {
 
     // --- members ---------------------------------------------------------------------------------------------------
 
-    /** Returns this agent as its own roster lists it. */
+    /** Returns this agent's own roster entry. */
     public Member self() {
         Member self = roster.find(id);
         if (self == null) {
-            throw new IllegalStateException("an agent's roster always holds the agent");
+            throw new IllegalStateException("the roster must contain the local agent");
         }
         return self;
     }
@@ -123,41 +121,38 @@ public final class AgentContext {
         return roster;
     }
 
-    /** Takes a claim about a member into the roster. */
-    public void believe(Member claim) {
+    /** Applies a claim to the roster. */
+    public void applyClaim(Member claim) {
         roster = tools.transitions().apply(roster, claim);
     }
 
-    /** Removes a member that has been gone for long from the roster. */
+    /** Removes a long-departed member from the roster. */
     public void forget(long member) {
         roster = roster.without(member);
     }
 
-    /**
-     * Makes a claim about a member in this agent's name. It is believed at the end of the current input, and then told
-     * to the other members.
-     */
+    /** Queues a claim by this agent. It is applied at the end of the current input, and then gossiped. */
     public void claim(Member member) {
-        wishes().claims().add(member);
+        pending().claims().add(member);
     }
 
-    private Wishes wishes() {
-        Wishes known = wishes;
+    private PendingActions pending() {
+        PendingActions known = pending;
         if (known == null) {
-            known = new Wishes();
-            wishes = known;
+            known = new PendingActions();
+            pending = known;
         }
         return known;
     }
 
-    /** Returns the claims and entries that were asked for since the last call, or null. */
-    public @Nullable Wishes takeWishes() {
-        Wishes made = wishes;
-        wishes = null;
-        return made;
+    /** Returns and clears the queued claims and writes, or null if there are none. */
+    public @Nullable PendingActions drainPending() {
+        PendingActions drained = pending;
+        pending = null;
+        return drained;
     }
 
-    /** Returns the number of live members beside this agent. */
+    /** Returns the number of live members other than this agent. */
     public int peers() {
         return roster.live() - (lifecycle.leaving() ? 0 : 1);
     }
@@ -173,11 +168,11 @@ public final class AgentContext {
         return peers() > 0 ? nextPeer(random.nextInt(roster.places())) : null;
     }
 
-    /** Returns the first live peer from a place on. After a partition there may be few of them among many dead. */
+    /** Scans for a live peer from a slot onwards. After a partition, random draws may hit only dead members. */
     private @Nullable Member nextPeer(int first) {
-        int places = roster.places();
-        for (int i = 0; i < places; i++) {
-            Member member = roster.at((first + i) % places);
+        int slots = roster.places();
+        for (int i = 0; i < slots; i++) {
+            Member member = roster.at((first + i) % slots);
             if (isPeer(member)) {
                 return member;
             }
@@ -192,13 +187,12 @@ public final class AgentContext {
     // --- state -----------------------------------------------------------------------------------------------------
 
     /**
-     * Asks for an entry in this agent's name. It is written at the end of the current input, or not at all if there is no
-     * room.
+     * Queues a swarm-scoped write by this agent. It runs at the end of the current input, and is dropped if rejected.
      *
      * @param value null to delete the key
      */
     public void write(Bytes key, @Nullable Bytes value) {
-        wishes().entries().add(new Wishes.EntryWish(key, value));
+        pending().entries().add(new PendingActions.Write(key, value));
     }
 
     public State state() {
@@ -209,17 +203,17 @@ public final class AgentContext {
         state = next;
     }
 
-    /** Returns the hash of the state. */
+    /** Returns the root hash of the entire state. */
     public Hash root() {
         return root(Scope.GROUP);
     }
 
-    /** Returns the hash of the entries that reach so far. */
+    /** Returns the root hash of the entries whose scope is at least {@code reach}. */
     public Hash root(Scope reach) {
         return state.root(reach, tools.hasher());
     }
 
-    /** Remembers the creation context to pass on with an entry, if it has one. */
+    /** Retains an entry's creation context, if it has one, for forwarding. */
     public void rememberContext(Entry entry, @Nullable CreationContext context) {
         if (context == null) {
             return;
@@ -232,66 +226,66 @@ public final class AgentContext {
         known.put(entry, context);
     }
 
-    /** Returns the creation context to pass on with an entry. It is null if there was none, or if it is forgotten. */
+    /** Returns the creation context to forward with an entry, or null if it had none or it was evicted. */
     public @Nullable CreationContext context(Entry entry) {
         return contexts == null ? null : contexts.of(entry);
     }
 
     // --- time ------------------------------------------------------------------------------------------------------
 
-    /** Begins an input. Time never goes back, whatever the host says. */
+    /** Sets the time of the current input. An earlier time is ignored, so input time is monotonic. */
     public void now(long nanos) {
         if (nanos > nowNanos) {
             nowNanos = nanos;
         }
     }
 
-    /** Returns the time of the current input in nanoseconds. Timers, leases and durations use it. */
+    /** Returns the monotonic time of the current input, which timers, leases and durations use. */
     public long nowNanos() {
         return nowNanos;
     }
 
     /**
-     * Returns the wall clock's time in nanoseconds since the Unix epoch. Versions use it, and all times that agents
-     * tell each other. If the wall clock is known to be wrong, this is the time of the other members. It may go back.
+     * Returns the wall-clock time in Unix nanoseconds, which versions and all timestamps sent to peers use. If the
+     * local clock is known to be wrong, this is the peers' time. Not monotonic.
      */
     public long wallNanos() {
-        return comparison == null ? nowNanos : comparison.wallNanos();
+        return clockSkew == null ? nowNanos : clockSkew.wallNanos();
     }
 
-    /** Returns the same as {@link #wallNanos} in milliseconds. */
+    /** Returns {@link #wallNanos} in milliseconds. */
     public long nowMillis() {
         return wallNanos() / NANOS_PER_MILLI;
     }
 
-    /** Returns how far the wall clock is ahead of the time of inputs, whether it is right or wrong. */
+    /** Returns the offset of the local wall clock from input time, without any skew correction. */
     public long wallAheadNanos() {
-        return comparison == null ? 0 : comparison.wallAheadNanos();
+        return clockSkew == null ? 0 : clockSkew.wallAheadNanos();
     }
 
-    /** Returns how the wall clock compares with those of other members. */
-    public ClockComparison comparison() {
-        ClockComparison known = comparison;
+    /** Returns the clock skew estimator, creating it if necessary. */
+    public ClockSkew clockSkew() {
+        ClockSkew known = clockSkew;
         if (known == null) {
-            known = new ClockComparison(this, clock.driftMillisMax() * NANOS_PER_MILLI);
-            comparison = known;
+            known = new ClockSkew(this, clock.driftMillisMax() * NANOS_PER_MILLI);
+            clockSkew = known;
         }
         return known;
     }
 
-    /** Returns the same as {@link #comparison}, or null while nothing is known of other clocks. */
-    public @Nullable ClockComparison knownComparison() {
-        return comparison;
+    /** Returns the clock skew estimator, or null if it has not been needed yet. */
+    public @Nullable ClockSkew clockSkewOrNull() {
+        return clockSkew;
     }
 
-    /** Returns the clock that gives versions to this agent's writes. */
+    /** Returns the clock that versions this agent's writes. */
     public HybridClock clock() {
         return clock;
     }
 
-    // --- the host --------------------------------------------------------------------------------------------------
+    // --- host ------------------------------------------------------------------------------------------------------
 
-    /** Reads a field of each part, so that the processor fetches it. The result means nothing. */
+    /** Touches the objects that most inputs need, to load them into the CPU cache. The result is meaningless. */
     public int prefetch() {
         return (int) id + limiter.prefetch() + (contexts == null ? 0 : 1);
     }
@@ -308,7 +302,6 @@ public final class AgentContext {
         host.observe(event);
     }
 
-    /** Returns the program that runs this agent. */
     public Host host() {
         return host;
     }
@@ -317,83 +310,77 @@ public final class AgentContext {
         host.schedule(delayNanos, token);
     }
 
-    /** Returns the content with this hash, or null if the host does not keep it. */
+    /** Returns the content with this hash, or null if the host does not store it. */
     public @Nullable Bytes content(Hash content) {
         return host.content(content);
     }
 
     // --- sending ---------------------------------------------------------------------------------------------------
 
-    /** Returns the limit on what this agent sends. */
     public SendLimiter limiter() {
         return limiter;
     }
 
-    /**
-     * Begins a datagram to a member of this agent's group. It takes no entries if the limit on datagrams with entries
-     * is reached.
-     */
+    /** Opens a datagram to a group member. It accepts no entries if this interval's payload budget is exhausted. */
     public DatagramWriter open(Address to) {
         DatagramWriter datagram = host.lend(to).header(id, group, roster.digest(), state.watermark(), Hash.ZERO);
-        return limiter.takesEntries() ? datagram : datagram.withoutEntries();
+        return limiter.acceptsEntries() ? datagram : datagram.withoutEntries();
     }
 
-    /** Begins a datagram to an agent with which this one shares the entries that reach so far. */
+    /** Opens a datagram to an agent that shares the entries whose scope is at least {@code reach}. */
     public DatagramWriter open(Address to, Scope reach) {
         return open(to).reach(reach);
     }
 
-    /** Sends the open datagram. Returns false if there is no room for it in this interval. */
+    /** Sends the open datagram. Returns false if this interval's budget is exhausted. */
     public boolean send(Address to, DatagramWriter datagram) {
-        return limiter.take(datagram.carriesEntries()) && pass(to, datagram);
+        return limiter.acquire(datagram.carriesEntries()) && sendUnlessSilent(to, datagram);
     }
 
-    /** Sends one message to a member of this agent's group, in a datagram of its own. */
+    /** Sends one message to a group member, in its own datagram. */
     public boolean send(Address to, Message message) {
         return send(to, message, Scope.GROUP);
     }
 
     /**
-     * Sends one message in a datagram of its own to an agent with which this one shares the entries that reach so far.
+     * Sends one message in its own datagram, to an agent that shares the entries whose scope is at least {@code reach}.
      */
     public boolean send(Address to, Message message, Scope reach) {
         DatagramWriter datagram = open(to, reach);
         return datagram.write(message) && send(to, datagram);
     }
 
-    /** Sends the open datagram, which asks for entries. It may take the room that is kept for entries that wait. */
+    /** Sends an open datagram that requests entries. It may use the budget reserved for queued entries. */
     public boolean sendRequest(Address to, DatagramWriter datagram) {
-        return limiter.take(true) && pass(to, datagram);
+        return limiter.acquire(true) && sendUnlessSilent(to, datagram);
     }
 
-    /** Sends the open datagram, which must not wait for others. It may take the room that is kept for such. */
+    /** Sends the open datagram with priority. It may use the budget reserved for urgent messages. */
     public boolean sendUrgent(Address to, DatagramWriter datagram) {
-        return limiter.takeUrgent() && pass(to, datagram);
+        return limiter.acquireUrgent() && sendUnlessSilent(to, datagram);
     }
 
-    /** Sends one message that must not wait for others, in a datagram of its own. */
+    /** Sends one message with priority, in its own datagram. */
     public boolean sendUrgent(Address to, Message message) {
         DatagramWriter datagram = open(to);
         return datagram.write(message) && sendUrgent(to, datagram);
     }
 
-    /** Sends the open datagram to an agent that uses this agent's key. A silent agent sends nothing else. */
-    public boolean sendToTwin(Address to, DatagramWriter datagram) {
-        return limiter.take(false) && handOver(to, datagram);
+    /** Sends the open datagram to an agent with the same identity. This is all that a silent agent sends. */
+    public boolean sendToDuplicate(Address to, DatagramWriter datagram) {
+        return limiter.acquire(false) && transmit(to, datagram);
     }
 
-    private boolean pass(Address to, DatagramWriter datagram) {
-        return lifecycle != Lifecycle.SILENT && handOver(to, datagram);
+    private boolean sendUnlessSilent(Address to, DatagramWriter datagram) {
+        return lifecycle != Lifecycle.SILENT && transmit(to, datagram);
     }
 
-    /**
-     * Hands the datagram to the host. Only a datagram with a message about the state needs the root, which is costly.
-     */
-    private boolean handOver(Address to, DatagramWriter datagram) {
+    /** Passes the datagram to the host. The root is expensive, so it is computed only if a message needs it. */
+    private boolean transmit(Address to, DatagramWriter datagram) {
         if (datagram.carriesEntries()) {
             limiter.countEntries();
         }
-        if (datagram.tellsRoot()) {
+        if (datagram.needsRoot()) {
             datagram.state(state.watermark(), root(datagram.reach()));
         }
         host.send(to, datagram);
@@ -401,8 +388,8 @@ public final class AgentContext {
     }
 
     /**
-     * Opens an exchange with an agent of any group, a long link. Both find and repair what differs between them in the
-     * entries of the whole swarm. Gossip takes the answer.
+     * Opens a long link: an exchange with an agent of any group, which reconciles their swarm-scoped entries. Gossip
+     * handles the response.
      */
     public void openLink(Address to, long peer) {
         LongLinks known = links;
@@ -413,7 +400,7 @@ public final class AgentContext {
         send(to, new Message.Digest(known.open(peer, random, nowNanos)), Scope.SWARM);
     }
 
-    /** Takes the answer to a long link. Returns how long it took in nanoseconds, or -1 if no such link is open. */
+    /** Completes a long link. Returns its duration in nanoseconds, or -1 if no such link is open. */
     public long closeLink(int exchange, long peer) {
         return links == null ? -1 : links.close(exchange, peer, nowNanos);
     }

@@ -1,34 +1,33 @@
 package io.murmur.protocol.host;
 
 /**
- * The limit on what one agent sends, whatever its peers send it.
+ * The rate limit on an agent's outgoing datagrams, which no incoming traffic can make it exceed.
  *
- * @param datagramsMax the most datagrams in one interval; at least 1
- * @param payloadsMax the most of them that carry entries, contents or parts of those; at least 1
- * @param kept how many of them are kept for urgent messages; 0 to 32,767, fewer than all
- * @param intervalNanos the length of an interval; above 0
+ * @param datagramsMax the maximum number of datagrams per interval; at least 1
+ * @param payloadsMax how many of them may carry entries, fragments or chunks; at least 1
+ * @param kept how many of them are reserved for urgent messages; 0 to 32,767, and less than {@code datagramsMax}
+ * @param intervalNanos the length of an interval; positive
  */
 public record Allowance(int datagramsMax, int payloadsMax, int kept, long intervalNanos) {
     public Allowance {
         if (datagramsMax < 1 || kept < 0 || kept > Short.MAX_VALUE || kept >= datagramsMax || intervalNanos < 1) {
             throw new IllegalArgumentException(
-                    "an allowance of " + datagramsMax + ", " + kept + " kept, per " + intervalNanos + " ns");
+                    "invalid send budget: " + datagramsMax + ", " + kept + " reserved, per " + intervalNanos + " ns");
         }
         if (payloadsMax < 1 || payloadsMax > datagramsMax) {
-            throw new IllegalArgumentException(payloadsMax + " payloads in " + datagramsMax + " datagrams");
+            throw new IllegalArgumentException("payloadsMax " + payloadsMax + " is not in 1.." + datagramsMax);
         }
     }
 
-    /** A limit on datagrams of any kind. All may carry entries, and none is kept. */
+    /** Creates a budget without a separate payload limit or an urgent reserve. */
     public Allowance(int datagramsMax, long intervalNanos) {
         this(datagramsMax, datagramsMax, 0, intervalNanos);
     }
 
     /**
-     * Returns how many datagrams are left free for answers while entries wait to be sent. It is half of those that
-     * carry no entries.
+     * Returns how many datagrams are reserved for responses while entries are queued: half of the non-payload budget.
      */
-    public int answers() {
+    public int responseReserve() {
         return Math.max(0, datagramsMax - kept - payloadsMax) / 2;
     }
 }

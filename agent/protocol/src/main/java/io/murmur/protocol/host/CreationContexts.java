@@ -7,9 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the creation contexts of the latest entries, to pass them on. The oldest is forgotten. */
+/** Retains the creation contexts of recent entries for forwarding. Evicts the oldest. */
 final class CreationContexts {
-    /** As many as an agent may have rumours that no round has told yet. */
+    /** Matches the default limit on unsent rumours. */
     static final int MAX = 512;
 
     private final Map<Hash, CreationContext> byEntry = new LinkedHashMap<>() {

@@ -6,58 +6,55 @@ import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 
 /**
- * Spreads entries in another way than gossip. An {@link Extension} may have one. Gossip asks it about every entry, and
- * then finds and repairs only what it missed. The default methods leave all work to gossip.
+ * An alternative to rumour mongering that an {@link Extension} may provide. Gossip offers it every entry, and repairs
+ * only what it misses. The default methods leave all dissemination to gossip.
  */
 public interface Dissemination {
     /** Leaves all entries to gossip. */
     Dissemination NONE = new Dissemination() {};
 
-    /** Takes an entry that the application wrote. Returns whether it is spread here, so that gossip need not. */
+    /** Offers a local write. Returns true to take over its dissemination from gossip. */
     default boolean wrote(Entry entry) {
         return false;
     }
 
     /**
-     * Takes a received entry that was merged into the state. Returns whether it is spread here, so that gossip need
-     * not.
+     * Offers a received entry that was just merged. Returns true to take over its dissemination from gossip.
      *
-     * @param hops how many agents it passed since its writer
+     * @param hops the number of hops from its writer
      */
     default boolean applied(Entry entry, int hops, DatagramReader datagram) {
         return false;
     }
 
     /**
-     * Takes the offer of an entry that this agent lacks.
+     * Called when a peer offers an entry that this agent lacks.
      *
-     * @param asked whether the agent asks for it now. It does not if enough others were asked, or if there is no room
+     * @param requested whether it was requested; false if enough requests are pending, or the send budget is exhausted
      */
-    default void offered(Message.Offer offer, Address by, boolean asked) {}
+    default void offered(Message.Offer offer, Address by, boolean requested) {}
 
-    /** Returns whether a peer that asks for an entry gets it later from here, so that it is not sent now. */
-    default boolean defersEntry(Entry entry, long asker, Address at) {
+    /** Returns true to serve a peer's request for an entry later, instead of gossip serving it now. */
+    default boolean defersEntry(Entry entry, long requester, Address at) {
         return false;
     }
 
-    /** Returns whether a write may be taken now. The entries that wait to be spread are bounded. */
+    /** Returns whether a write can be accepted now. False applies back-pressure while the outgoing queue is full. */
     default boolean takesWrites() {
         return true;
     }
 
-    /** Returns whether a round of gossip may begin now. It costs some datagrams, and peers answer with more. */
+    /** Returns whether a gossip round may start now. A round and its responses consume send budget. */
     default boolean allowsRound() {
         return true;
     }
 
-    /**
-     * Returns whether entries are on their way to all agents. Until they arrive, the states of agents differ by them.
-     */
+    /** Returns whether entries are in flight, so that states are expected to differ. */
     default boolean isSpreading() {
         return false;
     }
 
-    /** Returns how long an entry may travel until all agents have it. A repair leaves younger entries alone. */
+    /** Returns how long an entry may take to reach all agents. Repair skips younger entries. */
     default long travelNanos() {
         return 0;
     }

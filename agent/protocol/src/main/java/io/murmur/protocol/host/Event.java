@@ -11,42 +11,41 @@ import io.murmur.protocol.wire.Malformed;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that an agent does, as its host observes it. An event holds what a span or a metric needs, as far as the
- * agent knows it anyway. Durations are in nanoseconds of the host's time.
+ * Something that an agent reports to its host. An event carries what a span or metric needs, as far as the agent has it
+ * at hand. Durations are in nanoseconds of input time.
  */
 public sealed interface Event {
 
-    // --- the agent -------------------------------------------------------------------------------------------------
+    // --- agent -----------------------------------------------------------------------------------------------------
 
-    /** The agent entered another stage of its life. */
+    /** The agent moved to another lifecycle state. */
     record LifecycleChanged(Lifecycle lifecycle) implements Event {}
 
-    /** The agent dropped a datagram that is not one of this protocol. */
+    /** The agent dropped a malformed datagram. */
     record DatagramRefused(Address from, Malformed reason) implements Event {}
 
-    /** The agent reached the limit on what it sends, and left something unsaid for now. */
+    /** The agent exhausted its send budget, and dropped or deferred a message. */
     record Throttled() implements Event {}
 
     /**
-     * The agent's machine slept, its wall clock was set, or the clock began or ceased to differ from those of the
-     * others.
+     * The machine was suspended, the wall clock was stepped, or the clock skew changed.
      *
-     * @param nanos how long the machine slept, how far forward the clock was set, or how far it is ahead of the others
+     * @param nanos the length of the suspend, the size of the forward step, or how far the clock is ahead of its peers
      */
     record ClockChanged(ClockChange change, long nanos) implements Event {}
 
-    /** What happened to an agent's clock. */
+    /** The kind of clock change. */
     enum ClockChange {
-        /** The machine slept. */
+        /** The machine was suspended. */
         SLEPT,
-        /** The wall clock was set. */
+        /** The wall clock was stepped. */
         SET,
-        /** The wall clock differs too much from those of the other members. */
+        /** The skew from the other members exceeds the tolerance. */
         DIFFERS,
-        /** The wall clock is near those of the other members again. */
+        /** The skew is within the tolerance again. */
         AGREES;
 
-        /** Returns whether this is about a comparison with other clocks. */
+        /** Returns whether this change is about skew. */
         public boolean compares() {
             return this == DIFFERS || this == AGREES;
         }
@@ -55,35 +54,35 @@ public sealed interface Event {
     // --- gossip ----------------------------------------------------------------------------------------------------
 
     /**
-     * A gossip round began.
+     * A gossip round started.
      *
-     * @param contacts the number of peers in it
-     * @param news the number of entries that it tells
+     * @param contacts the number of peers contacted
+     * @param news the number of rumours sent
      */
     record RoundBegan(int contacts, int news) implements Event {}
 
     /**
-     * An exchange that this agent opened has ended.
+     * An exchange that this agent opened has completed.
      *
      * @param exchange its number, unique among 2^32 exchanges of this agent
      * @param peer the peer's id
-     * @param durationNanos the time from the digest to its answer
+     * @param durationNanos the time from the digest to the response
      */
     record ExchangeEnded(int exchange, long peer, Agreement agreement, long durationNanos) implements Event {}
 
-    /** The answer to a digest. */
+    /** The result of a root comparison. */
     enum Agreement {
         SAME,
         DIFFERENT
     }
 
-    /** Some digests of a round were not answered before the next one. */
+    /** Some digests got no response before the next round. */
     record ExchangesUnanswered(int count) implements Event {}
 
-    /** The agent answered the digest of a peer. */
+    /** The agent responded to a peer's digest. */
     record DigestAnswered(int exchange, long peer, Agreement agreement) implements Event {}
 
-    /** A comparison of the Merkle tries with a peer's began. */
+    /** The agent started a Merkle trie comparison with a peer. */
     record RepairBegan(long peer) implements Event {}
 
     // --- state -----------------------------------------------------------------------------------------------------
@@ -103,7 +102,7 @@ public sealed interface Event {
      * The agent merged a received entry.
      *
      * @param from the peer that sent it
-     * @param hops how many agents it passed since its writer
+     * @param hops the number of hops from its writer
      * @param delayNanos the time since it was written; at least 0
      * @param context the creation context that came with the entry, or null
      */
@@ -119,7 +118,7 @@ public sealed interface Event {
     }
 
     /**
-     * A received entry changed nothing.
+     * A received entry was not applied.
      *
      * @param context the creation context that came with the entry, or null
      */
@@ -133,95 +132,95 @@ public sealed interface Event {
         }
     }
 
-    /** Why a received entry changed nothing. */
+    /** Why a received entry was not applied. */
     enum Ignorance {
-        /** The agent holds the very entry already. */
+        /** The same entry is already stored. */
         DUPLICATE,
-        /** The agent holds a later one. */
+        /** A newer entry is stored. */
         STALE,
-        /** The version is behind the collection watermark, so the entry counts as deleted. */
+        /** The version is below the watermark, so the entry counts as deleted. */
         BEHIND_WATERMARK,
-        /** The version is further in the future than clocks may differ. */
+        /** The version is in the future by more than the drift limit. */
         AHEAD_OF_TIME,
-        /** The seal is not the owner's. */
+        /** The seal is invalid, or the owner may not write the key. */
         FORGED,
-        /** The key or the value is longer than this agent's limits. */
+        /** The key or the value exceeds this agent's limits. */
         TOO_LARGE,
-        /** The state has no room for it. */
+        /** The state is at capacity. */
         FULL,
-        /** The entry must not leave its writer, or the sender's group, which is another one. */
+        /** The entry is agent-scoped, or is group-scoped and came from another group. */
         OUT_OF_SCOPE
     }
 
-    /** A key that ends by itself has ended. The agent still holds its entry, but must not show it any more. */
+    /** An entry expired. It is still stored, but must be hidden from readers. */
     record EntryEnded(Entry entry) implements Event {}
 
-    /** A key that had ended with its owner is back, because the owner was only cut off. */
+    /** An entry that expired with its owner is visible again, because the owner was only partitioned. */
     record EntryReturned(Entry entry) implements Event {}
 
-    /** A write of the application was refused, and changed nothing. */
+    /** A local write was rejected. */
     record WriteRefused(Refusal reason) implements Event {}
 
-    /** The agent raised its watermark and dropped the tombstones behind it. */
+    /** The agent raised its watermark and dropped the tombstones below it. */
     record TombstonesCollected(int count, long watermark) implements Event {}
 
-    /** The agent fetched a content, and it matches its hash. The host keeps it. */
+    /** The agent fetched and verified a large value or public key. The host stores it. */
     record ContentFetched(Hash content, Bytes bytes) implements Event {}
 
-    /** The agent asked several members for a content, and none gave it. */
+    /** A fetch failed after trying several members. */
     record ContentMissing(Hash content) implements Event {}
 
     // --- membership ------------------------------------------------------------------------------------------------
 
-    /** A probe ended. */
+    /** A probe completed. */
     record ProbeEnded(long target, ProbeOutcome outcome, long durationNanos) implements Event {}
 
-    /** How a probe ended. */
+    /** The result of a probe. */
     enum ProbeOutcome {
-        /** The target answered. */
+        /** The target acknowledged directly. */
         DIRECT,
-        /** The target answered a relay. */
+        /** The target acknowledged through a relay. */
         INDIRECT,
-        /** There was no answer. */
+        /** The probe timed out. */
         FAILED
     }
 
     /**
-     * The agent believes a new claim about a member.
+     * The agent applied a claim about a member.
      *
-     * @param before the status until now, or null for a new member
+     * @param before the previous status, or null for a new member
      */
     record MemberChanged(Member member, @Nullable Status before) implements Event {}
 
     /**
-     * The agent forgot a member that had been gone for long.
+     * The agent removed a long-departed member from its roster.
      *
-     * @param name its name, or empty if it is not known
+     * @param name its name, or empty if unknown
      */
     record MemberForgotten(long id, String name) implements Event {}
 
     /**
-     * This agent answered a claim against it by raising its incarnation. A host with a disk keeps the number, so that
-     * the agent's next life begins above it.
+     * This agent refuted a claim about itself by raising its incarnation. A host with storage persists the number, so
+     * that the next run starts above it.
      */
     record Refuted(long incarnation) implements Event {}
 
     /**
-     * Another agent uses this agent's key, since a data folder or a disk image was copied.
+     * Another agent uses this agent's identity, typically after a data directory or disk image was copied.
      *
-     * @param twin where it answered
-     * @param silent whether this agent started later, and is silent from now on
+     * @param address the other agent's address
+     * @param silent whether this agent is the younger one, and has therefore gone silent
      */
-    record TwinNoticed(Address twin, boolean silent) implements Event {}
+    record TwinNoticed(Address address, boolean silent) implements Event {}
 
-    /** The other agent with this agent's key does not answer any more. */
+    /** The other agent with this identity stopped responding. */
     record TwinGone() implements Event {}
 
-    /** The agent's awareness of its own slowness changed; 0 is healthy (Lifeguard §IV-A). */
+    /** The local health multiplier changed; 0 is healthy (Lifeguard §IV-A). */
     record AwarenessChanged(int awareness) implements Event {}
 
-    // --- a second protocol -----------------------------------------------------------------------------------------
+    // --- extension -------------------------------------------------------------------------------------------------
 
-    /** An event of the {@link Extension}. */
+    /** An event defined by an {@link Extension}, or by another component outside this package. */
     non-sealed interface Extended extends Event {}
 }

@@ -7,83 +7,76 @@ import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 
 /**
- * A second protocol that runs beside gossip in the same agent. It shares the agent's datagrams, timers, roster and
- * state. The agent calls it on its own thread, while it handles an input. The default methods are those of a flat
- * swarm.
+ * An additional protocol that runs inside the agent, and shares its datagrams, timers, roster and state. It is called
+ * only while the agent handles an input. The default methods implement a flat swarm.
  */
 public interface Extension {
-    /** No second protocol: the agent is a member of one flat swarm. */
+    /** No extension: the agent is a member of a flat swarm. */
     Extension NONE = new Extension() {};
 
-    /** Makes the extension of an agent. */
+    /** Creates an agent's extension. */
     @FunctionalInterface
     interface Factory {
-        /** Makes no extension. */
+        /** Creates no extension. */
         Factory NONE = local -> Extension.NONE;
 
         Extension of(AgentContext local);
     }
 
-    /** Returns how this protocol spreads entries. It is the same object in every call. */
+    /** Returns this protocol's dissemination strategy. Must always return the same object. */
     default Dissemination dissemination() {
         return Dissemination.NONE;
     }
 
     // --- inputs ----------------------------------------------------------------------------------------------------
 
-    /** Takes the seeds: before the start, and whenever the host resolves them again. */
+    /** Receives the seeds: before the start, and whenever the host resolves them again. */
     default void seeds(SeedList seeds) {}
 
-    /** Starts this protocol, after the agent's own. */
+    /** Starts this protocol, after membership and gossip. */
     default void start() {}
 
-    /** Takes a message of this protocol. The entries of its datagram are merged already. */
+    /** Handles a message of this protocol. The entries in its datagram are already merged. */
     default void receive(Bytes body, DatagramReader datagram, Reply reply) {}
 
-    /** Takes an entry that is new in the state, whether it was written here or received. */
+    /** Called for every entry that is applied to the state, whether local or received. */
     default void learnt(Entry entry) {}
 
     /**
-     * Takes another agent's entry that was removed from the state because its version came from a clock that was ahead.
-     * Only its owner can write it again, and the owner may never return.
+     * Called when another agent's entry is removed because its version came from a clock that was ahead. Only its owner
+     * can rewrite it, and the owner may never return.
      */
     default void dropped(Entry entry) {}
 
-    /** Takes a datagram of an agent of another group, before anything else is done with it. */
+    /** Called for a datagram from another group, before any of its messages are handled. */
     default void receivedFromOtherGroup(DatagramReader datagram, Reply reply) {}
 
-    /** Takes a timer of kind {@link Timer#EXTENSION} or above. */
+    /** Handles a timer of kind {@link Timer#EXTENSION} or above. */
     default void fire(long token) {}
 
     /**
-     * Does what an input left to do. The agent calls this at the end of every input of this protocol, and of every write, when
-     * no reply is open any more. So it may send to anybody.
+     * Runs deferred work at the end of each of this protocol's inputs and of each write. No reply is open at that
+     * point, so it may send to any address.
      */
     default void settle() {}
 
-    /** Takes the news that the agent is about to leave. */
+    /** Called when the agent is about to leave. */
     default void leave() {}
 
     // --- joining ---------------------------------------------------------------------------------------------------
 
-    /**
-     * Asks a seed for a group, if this protocol does so. Returns false if not; then the agent asks to become a member.
-     */
+    /** Sends this protocol's own join request to a seed. Returns false to let the agent send a plain join. */
     default boolean asksSeed(Address seed) {
         return false;
     }
 
-    /**
-     * Answers an agent that wants to join this agent's group, if this protocol does so. Returns false if not; then the
-     * agent answers.
-     */
+    /** Handles a join request. Returns false to let the agent respond. */
     default boolean answersJoin(Message.Join join, DatagramReader datagram, Reply reply) {
         return false;
     }
 
     /**
-     * Makes this agent a member of the group that answered it, if this protocol does so. Returns false if not; then the
-     * agent does.
+     * Enters the group that responded to a join. Returns false to let the agent do so.
      *
      * @param group the group, or 0 in a flat swarm
      */
@@ -91,22 +84,22 @@ public interface Extension {
         return false;
     }
 
-    // --- questions -------------------------------------------------------------------------------------------------
+    // --- queries ---------------------------------------------------------------------------------------------------
 
     /**
-     * Returns whether all groups of the swarm can be reached, as far as this protocol knows. Deleted keys are
-     * remembered until they can. Gossip asks this in every round.
+     * Returns whether every group is reachable, as far as this protocol knows. Tombstones are not collected otherwise.
+     * Called in every gossip round.
      */
     default boolean isWhole() {
         return true;
     }
 
-    /** Returns whether this protocol forms groups, so that the agent shares only a part of its state with most others. */
+    /** Returns whether this protocol forms groups, so that most agents share only the swarm-scoped entries. */
     default boolean formsGroups() {
         return false;
     }
 
-    /** Returns whether an agent that leaves may stop. If others still need it, it stays a little longer. */
+    /** Returns whether a leaving agent may stop. False extends the leave period while other members depend on it. */
     default boolean mayStop() {
         return true;
     }

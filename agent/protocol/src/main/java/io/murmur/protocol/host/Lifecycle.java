@@ -1,23 +1,21 @@
 package io.murmur.protocol.host;
 
-/** The stages of an agent's life. */
+/** The lifecycle states of an agent. */
 public enum Lifecycle {
     /** The agent has not started. */
     NEW,
-    /** The agent asks seeds for the swarm. */
+    /** The agent is contacting its seeds. */
     JOINING,
     /** The agent is a member. */
     READY,
-    /** The agent sends nothing to members and ignores them, since another agent with its key started earlier. */
+    /** The agent neither sends to members nor handles their datagrams, because an older agent has the same identity. */
     SILENT,
-    /** The agent tells the others that it leaves. */
+    /** The agent is announcing its departure. */
     LEAVING,
-    /** The agent has left, and answers nothing any more. */
+    /** The agent has left, and ignores all input. */
     LEFT;
 
-    /**
-     * Returns whether the agent has said that it leaves. Then it takes no writes, and does not count itself as a peer.
-     */
+    /** Returns whether the agent is leaving or has left. It then rejects writes, and does not count itself as live. */
     public boolean leaving() {
         return this == LEAVING || this == LEFT;
     }

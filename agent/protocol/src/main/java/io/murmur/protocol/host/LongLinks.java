@@ -1,6 +1,6 @@
 package io.murmur.protocol.host;
 
-/** Keeps the last few long links of an agent, which are exchanges that it opened with agents of other groups. */
+/** Tracks an agent's most recent long links: the exchanges that it opened with agents of other groups. */
 final class LongLinks {
     private static final int OPEN_MAX = 8;
 
@@ -11,22 +11,22 @@ final class LongLinks {
     private final long[] openedNanos = new long[OPEN_MAX];
     private int next;
 
-    /** Opens an exchange in the place of the oldest, and returns its number. */
+    /** Opens an exchange, evicting the oldest, and returns its number. */
     int open(long peer, SeededRandom random, long nowNanos) {
-        int place = next;
+        int slot = next;
         next = (next + 1) % OPEN_MAX;
-        exchanges[place] = (int) random.nextLong();
-        peers[place] = peer;
-        openedNanos[place] = nowNanos;
-        return exchanges[place];
+        exchanges[slot] = (int) random.nextLong();
+        peers[slot] = peer;
+        openedNanos[slot] = nowNanos;
+        return exchanges[slot];
     }
 
-    /** Takes an answer. Returns how long it took in nanoseconds, or -1 if no such exchange is open. */
+    /** Records a response. Returns the round-trip time in nanoseconds, or -1 if no such exchange is open. */
     long close(int exchange, long peer, long nowNanos) {
-        for (int place = 0; place < OPEN_MAX; place++) {
-            if (peer != 0 && peers[place] == peer && exchanges[place] == exchange) {
-                peers[place] = 0;
-                return nowNanos - openedNanos[place];
+        for (int slot = 0; slot < OPEN_MAX; slot++) {
+            if (peer != 0 && peers[slot] == peer && exchanges[slot] == exchange) {
+                peers[slot] = 0;
+                return nowNanos - openedNanos[slot];
             }
         }
         return -1;

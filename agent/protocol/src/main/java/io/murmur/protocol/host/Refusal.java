@@ -1,21 +1,21 @@
 package io.murmur.protocol.host;
 
-/** Why a write is refused. */
+/** Why a write was rejected. */
 public enum Refusal {
-    /** The key is empty or longer than the limit. */
+    /** The key is empty or too long. */
     KEY_SIZE,
-    /** The key names its writers, and this agent is none of them. */
+    /** The key is owned, and this agent is not one of its writers. */
     KEY_OWNER,
-    /** The value is longer than the limit. */
+    /** The value is too long. */
     VALUE_SIZE,
     /** The state has reached its limit on entries or bytes. */
     FULL,
-    /** Earlier writes still wait to be told. The application should try again a little later. */
+    /** Too many earlier writes are still unsent. The caller should retry shortly. */
     BUSY,
     /** The agent is leaving or has left. */
     LEAVING,
-    /** The agent's clock differs so much from the others that they would refuse the entry. */
+    /** The local clock is so far behind that peers would ignore the entry. */
     CLOCK,
-    /** Another agent uses this agent's key. */
+    /** An older agent uses the same identity. */
     IDENTITY
 }

@@ -10,49 +10,51 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers an agent's answers to one datagram, and sends them in as few datagrams as they fit. While a reply holds an
- * open datagram, nothing else may be sent. {@link #flush} closes it. One reply serves all datagrams of a thread.
+ * Batches the responses to one datagram into as few datagrams as possible. Nothing else may be sent while a reply has a
+ * datagram open; {@link #flush} closes it. One instance is reused for all datagrams of a thread.
  */
 public final class Reply {
-    private @Nullable AgentContext answering;
-    private @Nullable Address asking;
+    private @Nullable AgentContext responder;
+    private @Nullable Address requester;
     private Scope reach = Scope.GROUP;
     private @Nullable DatagramWriter open;
     private boolean exhausted;
-    private boolean refused;
+    private boolean throttled;
     private boolean urgent;
 
     /**
-     * Begins the answer of an agent.
+     * Resets this reply for the next incoming datagram.
      *
-     * @param sharedReach how far an entry must reach to be shared with the sender: {@link Scope#GROUP} within a group,
-     *     else {@link Scope#SWARM}
+     * @param sharedReach the narrowest scope shared with the sender: {@link Scope#GROUP} within a group, otherwise
+     *     {@link Scope#SWARM}
      */
     public Reply begin(AgentContext local, Address to, Scope sharedReach) {
-        answering = local;
-        asking = to;
+        responder = local;
+        requester = to;
         reach = sharedReach;
         open = null;
         exhausted = false;
-        refused = false;
+        throttled = false;
         urgent = false;
         return this;
     }
 
     private AgentContext local() {
-        return Objects.requireNonNull(answering, "nobody answers");
+        return Objects.requireNonNull(responder, "no reply in progress");
     }
 
     public Address to() {
-        return Objects.requireNonNull(asking, "nobody asked");
+        return Objects.requireNonNull(requester, "no reply in progress");
     }
 
-    /** Returns how far an entry must reach to be shared with the sender. Others are neither sent nor taken. */
+    /**
+     * Returns the narrowest scope shared with the sender. Entries of a narrower scope are neither sent nor accepted.
+     */
     public Scope reach() {
         return reach;
     }
 
-    /** Adds a message. It is dropped if no datagram has room for it, or if the limit of this interval is reached. */
+    /** Adds a message. It is dropped if it does not fit in an empty datagram, or if the send budget is exhausted. */
     public void say(Message message) {
         DatagramWriter datagram = datagram();
         if (!datagram.write(message)) {
@@ -61,7 +63,7 @@ public final class Reply {
         }
     }
 
-    /** Adds the answer to a digest. Most datagrams of a swarm hold nothing else, so this makes no message for it. */
+    /** Adds the response to a digest. Most datagrams contain nothing else, so this avoids allocating a message. */
     public void compared(int exchange, boolean same) {
         if (!datagram().compared(exchange, same)) {
             flush();
@@ -69,17 +71,15 @@ public final class Reply {
         }
     }
 
-    /** Adds a message that must not wait for others, nor must what shares its datagram. */
-    public void sayUrgently(Message message) {
+    /** Adds a message, and marks its datagram as urgent. */
+    public void addUrgent(Message message) {
         say(message);
         urgent = true;
     }
 
-    /**
-     * Adds an entry. Returns false if it is longer than a datagram, or if no more entries may be sent in this interval.
-     */
+    /** Adds an entry. Returns false if it does not fit in a datagram, or if the payload budget is exhausted. */
     public boolean push(int hops, Entry entry) {
-        if (!carries() || DatagramWriter.pushBytes(entry) >= datagram().capacity()) {
+        if (!acceptsEntries() || DatagramWriter.pushBytes(entry) >= datagram().capacity()) {
             return false;
         }
         CreationContext context = local().context(entry);
@@ -87,25 +87,24 @@ public final class Reply {
             return true;
         }
         flush();
-        return carries() && datagram().push(hops, entry, context);
+        return acceptsEntries() && datagram().push(hops, entry, context);
     }
 
     /**
-     * Returns whether entries, contents or parts of them may still be added in this interval. If not, the host observes
-     * that at the end.
+     * Returns whether the payload budget allows more entries, fragments or chunks. If not, {@link #flush} reports it.
      */
-    public boolean carries() {
-        boolean carries = datagram().takesEntries();
-        refused |= !carries;
+    public boolean acceptsEntries() {
+        boolean carries = datagram().acceptsEntries();
+        throttled |= !carries;
         return carries;
     }
 
-    /** Returns whether the limit was reached while this reply was sent. */
+    /** Returns whether the send budget ran out during this reply. */
     public boolean exhausted() {
         return exhausted;
     }
 
-    /** Sends what has gathered. */
+    /** Sends the open datagram, if it has any messages. */
     public void flush() {
         DatagramWriter datagram = open;
         open = null;
@@ -113,8 +112,8 @@ public final class Reply {
             exhausted |= !(urgent ? local().sendUrgent(to(), datagram) : local().send(to(), datagram));
         }
         urgent = false;
-        if (refused) {
-            refused = false;
+        if (throttled) {
+            throttled = false;
             local().observe(new Event.Throttled());
         }
     }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Where an agent looks for its swarm.
+ * The addresses through which an agent joins.
  *
- * @param configured the present addresses of the configured seeds
- * @param unresolved whether a configured name has no address at present
- * @param remembered the addresses of members from the agent's last run
+ * @param configured the current addresses of the configured seeds
+ * @param unresolved whether any configured name currently fails to resolve
+ * @param remembered the addresses of members from the agent's previous run
  */
 public record SeedList(List<Address> configured, boolean unresolved, List<Address> remembered) {
     public static SeedList of(List<Address> configured) {
@@ -24,7 +24,7 @@ public record SeedList(List<Address> configured, boolean unresolved, List<Addres
                         .toList();
     }
 
-    /** Returns whether the configuration names another agent. Then the agent waits for a seed without a timeout. */
+    /** Returns whether the configuration names another agent. If so, the agent waits for a seed indefinitely. */
     public boolean namesOthersThan(Address self) {
         return unresolved || configured.stream().anyMatch(address -> !address.equals(self));
     }

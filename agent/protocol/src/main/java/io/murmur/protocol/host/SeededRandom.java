@@ -3,8 +3,8 @@ package io.murmur.protocol.host;
 import io.murmur.protocol.random.SplitMix64;
 
 /**
- * Generates the random numbers of one agent with SplitMix64 (Steele, Lea, Flood 2014). Its state is a single word,
- * which matters for a million simulated agents. Not for secrets.
+ * An agent's random number generator: SplitMix64 (Steele, Lea, Flood 2014). Its state is a single word, which matters
+ * with a million simulated agents. Not cryptographically secure.
  */
 public final class SeededRandom {
 
@@ -20,7 +20,7 @@ public final class SeededRandom {
         return next;
     }
 
-    /** Returns what {@link #nextLong} will return after so many other calls, and changes nothing. */
+    /** Returns what {@link #nextLong} will return after {@code after} other calls, without advancing. */
     public long peek(int after) {
         return SplitMix64.mix(state + (after + 1L) * SplitMix64.GAMMA);
     }
@@ -34,12 +34,14 @@ public final class SeededRandom {
         return (int) (((nextLong() >>> 33) * bound) >>> 31);
     }
 
-    /** Returns a number from 0 up to, but not including, 1. */
+    /** Returns a number in [0, 1). */
     public double nextDouble() {
-        return (nextLong() >>> 11) * 0x1.0p-53;
+        return SplitMix64.unit(nextLong());
     }
 
-    /** Returns {@code nanos} moved by up to a tenth either way, so that agents started together do not stay in step. */
+    /**
+     * Returns {@code nanos} with up to 10% of jitter either way, so that agents started together do not stay in step.
+     */
     public long jittered(long nanos) {
         return nanos - nanos / 10 + (long) (nextDouble() * nanos / 5);
     }

@@ -1,15 +1,15 @@
 package io.murmur.protocol.host;
 
 /**
- * Limits how many datagrams an agent sends in one interval. Some of them are kept for urgent messages. While entries
- * wait to be sent, other datagrams leave room for them and for answers.
+ * Enforces an agent's {@link Allowance}. Part of each interval's budget is reserved for urgent messages. While entries
+ * are queued, other datagrams also leave budget for those entries and for responses.
  *
- * <p>Intervals begin at the multiples of their length, so all agents of one clock share them.
+ * <p>Intervals are aligned to multiples of their length, so agents on the same clock share them.
  */
 public final class SendLimiter {
     private final AgentContext local;
-    private final Allowance allowance;
-    private long beganNanos;
+    private final Allowance budget;
+    private long startNanos;
     private int sent;
     private int sentUrgent;
     private int sentWithEntries;
@@ -19,22 +19,22 @@ public final class SendLimiter {
     private short urgentMax;
     private short urgentMaxNext;
 
-    SendLimiter(AgentContext local, Allowance allowance) {
+    SendLimiter(AgentContext local, Allowance budget) {
         this.local = local;
-        this.allowance = allowance;
-        this.urgentMax = (short) allowance.kept();
+        this.budget = budget;
+        this.urgentMax = (short) budget.kept();
         this.urgentMaxNext = urgentMax;
     }
 
-    // --- what the agent sends --------------------------------------------------------------------------------------
+    // --- accounting ------------------------------------------------------------------------------------------------
 
     /**
-     * Counts one more datagram. Returns false if there is no room for it in this interval.
+     * Acquires budget for one datagram. Returns false if none is left in this interval.
      *
-     * @param entries whether it may take the room of waiting entries, because it carries some or asks for some
+     * @param entries whether it carries or requests entries, and so may use the budget reserved for them
      */
-    boolean take(boolean entries) {
-        if (sent() >= room(entries)) {
+    boolean acquire(boolean entries) {
+        if (sent() >= limit(entries)) {
             local.observe(new Event.Throttled());
             return false;
         }
@@ -42,98 +42,96 @@ public final class SendLimiter {
         return true;
     }
 
-    /** Counts one more urgent datagram. It takes the room that is kept for those first, and then that of all others. */
-    boolean takeUrgent() {
-        begin();
+    /** Acquires budget for one urgent datagram: first from the urgent reserve, then from the regular budget. */
+    boolean acquireUrgent() {
+        rollOver();
         if (sentUrgent < urgentMax) {
             sentUrgent++;
             return true;
         }
-        return take(false);
+        return acquire(false);
     }
 
-    /** Notes that the datagram just counted carries entries. */
+    /** Records that the datagram just counted carries entries. */
     void countEntries() {
         sentWithEntries++;
     }
 
     /** Returns whether another datagram may carry entries in this interval. */
-    boolean takesEntries() {
-        return sentWithEntries() < allowance.payloadsMax();
+    boolean acceptsEntries() {
+        return sentWithEntries() < budget.payloadsMax();
     }
 
     /** Returns whether a datagram without entries may be sent now. */
-    public boolean hasRoom() {
-        return sent() < room(false);
+    public boolean hasBudget() {
+        return sent() < limit(false);
     }
 
-    /** Returns how many datagrams may have been sent before one more. */
-    private int room(boolean entries) {
+    /** Returns the limit that applies to the next datagram. */
+    private int limit(boolean entries) {
         int regular = regularMax();
         int waiting = entriesWaiting - sentWithEntries;
-        return entries || waiting <= 0 ? regular : regular - waiting - allowance.answers();
+        return entries || waiting <= 0 ? regular : regular - waiting - budget.responseReserve();
     }
 
-    // --- what is kept free -----------------------------------------------------------------------------------------
+    // --- reservations ----------------------------------------------------------------------------------------------
 
-    /** Keeps room in the next interval for datagrams with entries that wait to be sent. */
+    /** Reserves budget for queued entries, from the next interval on. */
     public void keepForEntries(int datagrams) {
         entriesWaitingNext = datagrams;
     }
 
     /**
-     * Keeps room for urgent datagrams, from the next interval on.
+     * Sets the urgent reserve, from the next interval on.
      *
-     * @param datagrams 0 to 32,767, fewer than the limit on all
+     * @param datagrams 0 to 32,767, and less than the total budget
      */
     public void keepForUrgent(int datagrams) {
         urgentMaxNext = (short) datagrams;
     }
 
-    // --- figures of the interval -----------------------------------------------------------------------------------
+    // --- counters --------------------------------------------------------------------------------------------------
 
-    /** Returns how many datagrams the agent may send in this interval without the urgent ones. */
+    /** Returns this interval's budget without the urgent reserve. */
     public int regularMax() {
-        begin();
-        return allowance.datagramsMax() - urgentMax;
+        rollOver();
+        return budget.datagramsMax() - urgentMax;
     }
 
-    /**
-     * Returns how many datagrams the agent sent in this interval. Those in the room kept for urgent ones do not count.
-     */
+    /** Returns the number of datagrams sent in this interval, excluding those from the urgent reserve. */
     public int sent() {
-        begin();
+        rollOver();
         return sent;
     }
 
-    /** Returns how many datagrams with entries the agent sent in this interval. */
+    /** Returns the number of datagrams with entries sent in this interval. */
     public int sentWithEntries() {
-        begin();
+        rollOver();
         return sentWithEntries;
     }
 
-    /** Returns how many datagrams of any kind the agent sent in the interval before this one. */
+    /** Returns the total number of datagrams sent in the previous interval. */
     public int sentBefore() {
-        begin();
+        rollOver();
         return sentBefore;
     }
 
-    /** Returns how long it is until the next interval. */
+    /** Returns the time until the next interval. */
     public long restNanos() {
-        return allowance.intervalNanos() - Math.floorMod(local.nowNanos(), allowance.intervalNanos());
+        return budget.intervalNanos() - Math.floorMod(local.nowNanos(), budget.intervalNanos());
     }
 
     int prefetch() {
         return sent;
     }
 
-    /** Begins the interval of the current input, if it has not begun yet. */
-    private void begin() {
+    /** Rolls over to the interval of the current input, if necessary. */
+    private void rollOver() {
         long nowNanos = local.nowNanos();
-        long passedNanos = nowNanos - beganNanos;
-        if (passedNanos >= allowance.intervalNanos()) {
-            sentBefore = passedNanos < 2 * allowance.intervalNanos() ? sent + sentUrgent : 0;
-            beganNanos = nowNanos - Math.floorMod(nowNanos, allowance.intervalNanos());
+        long passedNanos = nowNanos - startNanos;
+        if (passedNanos >= budget.intervalNanos()) {
+            sentBefore = passedNanos < 2 * budget.intervalNanos() ? sent + sentUrgent : 0;
+            startNanos = nowNanos - Math.floorMod(nowNanos, budget.intervalNanos());
             sent = 0;
             sentUrgent = 0;
             sentWithEntries = 0;

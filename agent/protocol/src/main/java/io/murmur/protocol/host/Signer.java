@@ -5,19 +5,21 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.LateSeal;
 import org.jspecify.annotations.Nullable;
 
-/** Seals the entries of one owner. */
+/** Seals (signs) the entries of one owner. */
 @FunctionalInterface
 public interface Signer {
-    /** Returns an entry with its seal, or with one that will be made. */
+    /** Returns the entry with an immediate or a deferred seal. */
     default Entry sealed(Entry unsealed) {
-        LateSeal late = sealLater(unsealed.contentHash());
-        return late == null ? unsealed.sealed(seal(unsealed.contentHash())) : unsealed.sealedLater(late);
+        LateSeal deferred = sealLater(unsealed.contentHash());
+        return deferred == null ? unsealed.sealed(seal(unsealed.contentHash())) : unsealed.sealedLater(deferred);
     }
 
-    /** Returns the seal of a content, at most 96 bytes. It is empty if the swarm trusts every holder of its key. */
+    /**
+     * Returns the seal of a content hash, at most 96 bytes. Empty if the swarm trusts every holder of the swarm key.
+     */
     byte[] seal(Hash content);
 
-    /** Returns a seal that is made when it is needed, or null if this signer makes each at once. */
+    /** Returns a seal that is computed on first use, or null if this signer always seals immediately. */
     default @Nullable LateSeal sealLater(Hash content) {
         return null;
     }

@@ -1,8 +1,8 @@
 package io.murmur.protocol.host;
 
 /**
- * Makes and reads the tokens of timers. The upper byte says what is to be done, and the rest for which turn of it. When
- * a part of the agent moves on to its next turn, the timers of earlier turns are void.
+ * Encodes timer tokens. The top byte is the kind; the rest is a generation number, the <i>turn</i>. A component
+ * invalidates its outstanding timers by advancing its turn.
  */
 public final class Timer {
     public static final int ROUND = 1;
@@ -12,9 +12,9 @@ public final class Timer {
     public static final int JOIN = 5;
     public static final int HEAL = 6;
     public static final int LEAVE = 7;
-    public static final int TWIN = 8;
-    public static final int ENDING = 9;
-    /** This kind and those above it belong to the agent's {@link Extension}. */
+    public static final int DUPLICATE = 8;
+    public static final int EXPIRY = 9;
+    /** The first kind that belongs to the agent's {@link Extension}. */
     public static final int EXTENSION = 64;
 
     private static final int KIND_SHIFT = 56;

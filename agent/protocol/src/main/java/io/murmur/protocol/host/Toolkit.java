@@ -7,10 +7,9 @@ import io.murmur.protocol.wire.EntryDecoder;
 import java.util.function.UnaryOperator;
 
 /**
- * Tools that a host lends to its agents. All agents of one thread can share them, since only one of them works at a
- * time.
+ * Reusable objects that a host lends to its agents. All agents of one thread can share them.
  *
- * @param members returns one object for all equal claims, so that the agents of one host hold them once
+ * @param members interns claims, so that the agents of one host store equal claims once
  */
 public record Toolkit(
         Hasher hasher,
@@ -20,7 +19,7 @@ public record Toolkit(
         Transitions transitions,
         Verifier verifier,
         UnaryOperator<Member> members) {
-    /** The tools of a host whose agents share entries and transitions. */
+    /** Creates a toolkit with its own reader and reply. */
     public Toolkit(
             Hasher hasher,
             EntryDecoder entries,
@@ -30,7 +29,7 @@ public record Toolkit(
         this(hasher, new DatagramReader(entries), new Reply(), entries, transitions, verifier, members);
     }
 
-    /** The tools of a host whose agents do not share claims. */
+    /** Creates a toolkit that does not intern claims. */
     public Toolkit(Hasher hasher, EntryDecoder entries, Transitions transitions, Verifier verifier) {
         this(hasher, entries, transitions, verifier, UnaryOperator.identity());
     }

@@ -8,24 +8,24 @@ import io.murmur.protocol.state.State;
 import java.util.List;
 
 /**
- * Calculates the next state or roster. Agents that agree take the same step, so a host of many agents may remember the
- * result and let them share it.
+ * Computes the next state or roster. Agents that are in sync make identical transitions, so a host of many agents can
+ * memoise the results and share them.
  */
 public interface Transitions {
-    /** Calculates every step anew. */
+    /** Computes every transition, without memoisation. */
     Transitions COMPUTED = new Transitions() {};
 
     /**
-     * Returns {@code before} with these entries, each of which it judged fresh.
+     * Returns {@code before} with these entries applied. It must have judged each of them fresh.
      *
      * @param theirWatermark the watermark of the state that they came from
-     * @param hasher for a host that tells steps apart by their roots
+     * @param hasher for hosts that memoise by root hash
      */
     default State apply(State before, List<Entry> fresh, long theirWatermark, Hasher hasher) {
         return before.apply(fresh, theirWatermark);
     }
 
-    /** Returns {@code before} with this claim in place of the one about the same member. */
+    /** Returns {@code before} with this claim replacing any claim about the same member. */
     default Roster apply(Roster before, Member claim) {
         return before.with(claim);
     }

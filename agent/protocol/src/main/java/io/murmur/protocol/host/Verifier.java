@@ -2,7 +2,7 @@ package io.murmur.protocol.host;
 
 import io.murmur.protocol.state.Entry;
 
-/** Checks whether an entry was sealed by the owner that it names. The agent asks once per new entry, not per copy. */
+/** Verifies that an entry was sealed by its owner. Called once per new entry, not for duplicates. */
 @FunctionalInterface
 public interface Verifier {
     boolean genuine(Entry entry);

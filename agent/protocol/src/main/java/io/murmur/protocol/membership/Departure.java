@@ -3,8 +3,8 @@ package io.murmur.protocol.membership;
 import io.murmur.protocol.roster.Member;
 
 /**
- * A dead member that an agent waits for.
+ * A dead member that blocks tombstone collection.
  *
- * @param sinceMillis when it died, in milliseconds since the Unix epoch
+ * @param sinceMillis the time of death, in Unix milliseconds
  */
 public record Departure(Member member, long sinceMillis) {}

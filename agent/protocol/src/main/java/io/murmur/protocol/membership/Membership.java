@@ -16,17 +16,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which claims about members to believe. They come from probes, gossip and the rosters of others. The later
- * incarnation wins, and within one incarnation the graver status. The agent refutes a claim against itself with a
- * higher incarnation, which only it may choose.
+ * The SWIM state machine: applies claims about members from probes, gossip and other agents' rosters. The higher
+ * incarnation wins, then the more severe status. An agent refutes a claim about itself by raising its incarnation,
+ * which no other agent may do.
  */
 public final class Membership implements Piggyback {
-    private static final int TELLINGS_PER_DECADE = 4;
-    private static final int DIRECT_TELLINGS_MAX = 12;
+    private static final int RETRANSMIT_MULTIPLIER = 4;
+    private static final int SMALL_SWARM_MAX = 12;
 
     private final AgentContext local;
     private final MembershipSettings settings;
-    private final Claims claims;
+    private final ClaimQueue claims;
 
     private final Prober prober;
     private final SwarmDiscovery discovery;
@@ -34,31 +34,31 @@ public final class Membership implements Piggyback {
     /** Null until a member is suspected. */
     private @Nullable Suspicions suspicions;
 
-    /** Null until there is a sign of another agent with this agent's key. */
-    private @Nullable Twins twins;
-    /** Null until a roster differs. In a swarm where all agree, it stays so. */
-    private @Nullable Rosters rosters;
+    /** Null until there is a sign of a duplicate identity. */
+    private @Nullable DuplicateDetector duplicates;
+    /** Null until a roster digest differs, or an agent joins through this one. */
+    private @Nullable RosterSync rosters;
 
     private long startedNanos;
 
     public Membership(AgentContext local, MembershipSettings settings, Extension extension) {
         this.local = local;
         this.settings = settings;
-        this.claims = new Claims(local);
+        this.claims = new ClaimQueue(local);
 
         this.discovery = new SwarmDiscovery(local, settings, extension);
         this.prober = new Prober(local, settings, claims, discovery);
         this.extension = extension;
     }
 
-    /** Starts to probe, and to look for the swarm. */
+    /** Starts failure detection and joins the swarm. */
     public void start() {
         startedNanos = local.nowNanos();
         prober.start();
         discovery.start();
     }
 
-    /** Reads a field of each part that most inputs need, so that the processor fetches it. The result means nothing. */
+    /** Touches the objects that most inputs need, to load them into the CPU cache. The result is meaningless. */
     public int prefetch() {
         return prober.count() + (claims.isEmpty() ? 0 : 1);
     }
@@ -69,60 +69,60 @@ public final class Membership implements Piggyback {
 
     // --- claims ----------------------------------------------------------------------------------------------------
 
-    /** Takes the claims that a datagram carries. */
-    public void take(DatagramReader datagram) {
+    /** Applies the claims in a datagram. */
+    public void applyClaims(DatagramReader datagram) {
         for (int i = 0; i < datagram.size(); i++) {
             switch (datagram.message(i)) {
-                case Message.Update update -> hear(update.member(), update.source(), true);
-                case Message.Known known -> hear(known.member(), datagram.sender(), false);
+                case Message.Update update -> onClaim(update.member(), update.source(), true);
+                case Message.Known known -> onClaim(known.member(), datagram.sender(), false);
                 default -> {}
             }
         }
     }
 
-    /** Makes a claim of this agent's own. A claim about the agent itself is its first one in a new group. */
+    /** Applies a claim made by this agent. A claim about the agent itself announces it to a new group. */
     public void claim(Member member) {
         if (member.id() == local.id()) {
             claims.clear();
             claims.add(member, local.id());
         } else {
-            hear(member, local.id(), true);
+            onClaim(member, local.id(), true);
         }
     }
 
-    /** Waits for the dead members that this agent knew in an earlier life, unless they died too long ago. */
-    public void await(List<Departure> dead) {
-        dead.forEach(departure -> hear(departure.member(), departure.sinceMillis(), false));
+    /** Restores dead members from a previous run, unless they died too long ago. */
+    public void restoreDead(List<Departure> dead) {
+        dead.forEach(departure -> onClaim(departure.member(), departure.sinceMillis(), false));
     }
 
-    private void hear(Member claimed, long source, boolean news) {
+    private void onClaim(Member claimed, long source, boolean broadcast) {
         if (claimed.id() == local.id()) {
-            hearOfSelf(claimed);
+            onClaimAboutSelf(claimed);
             return;
         }
-        Member held = local.roster().find(claimed.id());
-        if (held == null) {
-            boolean counts = claimed.status().live()
+        Member current = local.roster().find(claimed.id());
+        if (current == null) {
+            boolean relevant = claimed.status().live()
                     || replaces(claimed)
-                    || Departed.isLate(claimed, source, local.nowMillis(), settings);
-            if (counts && local.roster().size() < settings.membersMax()) {
-                believe(claimed, null, source, news && claimed.status().live());
+                    || DepartedMembers.isRecentDeath(claimed, source, local.nowMillis(), settings);
+            if (relevant && local.roster().size() < settings.membersMax()) {
+                applyClaim(claimed, null, source, broadcast && claimed.status().live());
             }
-        } else if (claimed.overrides(held)) {
-            believe(claimed, held.status(), source, news || claimed.status() != Status.ALIVE);
-        } else if (claimed.incarnation() == held.incarnation()
-                && !claimed.address().equals(held.address())) {
-            twins().warn(held, claimed, 1);
-        } else if (claimed.status() == Status.SUSPECT && claimed.incarnation() == held.incarnation()) {
+        } else if (claimed.overrides(current)) {
+            applyClaim(claimed, current.status(), source, broadcast || claimed.status() != Status.ALIVE);
+        } else if (claimed.incarnation() == current.incarnation()
+                && !claimed.address().equals(current.address())) {
+            duplicates().warn(current, claimed, 1);
+        } else if (claimed.status() == Status.SUSPECT && claimed.incarnation() == current.incarnation()) {
             confirm(claimed, source);
-        } else if (claimed.status() == Status.DEAD && held.status() == Status.LEFT) {
-            claims.remind(held, local.id()); // without this, members that missed the farewell would wait for it
+        } else if (claimed.status() == Status.DEAD && current.status() == Status.LEFT) {
+            claims.requeue(current, local.id()); // otherwise members that missed the leave would keep waiting for it
         }
     }
 
     /**
-     * Returns whether a member is dead and this agent runs in its place, at its address and under its name. Then the
-     * dead member counts as one that left, so that no agent waits for it.
+     * Returns whether this agent replaces a dead member, because it has the same address and name. That member is then
+     * marked as left, so that it does not block tombstone collection.
      */
     private boolean replaces(Member claimed) {
         return claimed.status() == Status.DEAD
@@ -131,121 +131,118 @@ public final class Membership implements Piggyback {
     }
 
     /**
-     * Declares that a dead member will not return: it counts as one that left, for all agents. If it returns, it
-     * refutes that and is a member again. If it has left already, the others are told once more, since some may have
-     * missed it.
+     * Marks a dead member as left, swarm-wide. If it returns, it refutes the claim and rejoins. If it has already left,
+     * the claim is gossiped again for members that missed it.
      *
-     * @return whether the member counts as left now
+     * @return whether the member is now marked as left
      */
     public boolean dismiss(long id) {
-        Member held = local.roster().find(id);
-        if (held == null || held.status().live()) {
+        Member current = local.roster().find(id);
+        if (current == null || current.status().live()) {
             return false;
         }
-        if (held.status() == Status.DEAD) {
-            believe(held.with(Status.LEFT), Status.DEAD, local.id(), true);
+        if (current.status() == Status.DEAD) {
+            applyClaim(current.with(Status.LEFT), Status.DEAD, local.id(), true);
         } else {
-            claims.add(held, local.id());
+            claims.add(current, local.id());
         }
         return true;
     }
 
     /**
-     * Refutes a claim about this agent that it did not make itself. If others had reason to suspect this agent, it may
-     * be slow, and trusts its own suspicions less for a while (Lifeguard §IV-A).
+     * Refutes a claim about this agent that it did not make. Being suspected suggests that this agent is slow, so it
+     * also raises the local health multiplier (Lifeguard §IV-A).
      */
-    private void hearOfSelf(Member claimed) {
+    private void onClaimAboutSelf(Member claimed) {
         Member self = local.self();
-        boolean twin = elsewhere(claimed, self);
+        boolean duplicate = isAboutDuplicate(claimed, self);
         boolean later = Member.isLater(claimed.incarnation(), self.incarnation());
-        boolean contrary = (claimed.status() != Status.ALIVE || twin) && claimed.incarnation() == self.incarnation();
-        if (self.status() != Status.LEFT && (later || contrary)) {
-            outdo(claimed.incarnation());
+        boolean conflicting =
+                (claimed.status() != Status.ALIVE || duplicate) && claimed.incarnation() == self.incarnation();
+        if (self.status() != Status.LEFT && (later || conflicting)) {
+            refute(claimed.incarnation());
             if (claimed.status() == Status.SUSPECT || claimed.status() == Status.DEAD) {
                 prober.changeAwareness(1);
             }
         }
     }
 
-    /**
-     * Returns whether a claim is about another agent with this agent's key. If that is not known yet, it begins to look
-     * for one.
-     */
-    private boolean elsewhere(Member claimed, Member self) {
+    /** Returns whether a claim is about a confirmed duplicate of this agent. Challenges any unfamiliar address. */
+    private boolean isAboutDuplicate(Member claimed, Member self) {
         if (claimed.address().equals(self.address())) {
             return false;
         }
-        twins().seek(claimed.address());
-        return twins().noticed();
+        duplicates().check(claimed.address());
+        return duplicates().hasDuplicate();
     }
 
-    private void outdo(long incarnation) {
+    private void refute(long incarnation) {
         Member refuted = local.self().with(Member.following(incarnation), Status.ALIVE);
-        local.believe(refuted);
+        local.applyClaim(refuted);
         claims.add(refuted, local.id());
         local.observe(new Event.Refuted(refuted.incarnation()));
     }
 
-    private void believe(Member claimed, @Nullable Status before, long source, boolean news) {
+    private void applyClaim(Member claimed, @Nullable Status before, long source, boolean broadcast) {
         boolean replaced = replaces(claimed);
         Member member = local.tools().members().apply(replaced ? claimed.with(Status.LEFT) : claimed);
-        local.believe(member);
+        local.applyClaim(member);
         local.observe(new Event.MemberChanged(member, before));
-        long told = Departed.source(member, replaced ? local.id() : source, local.nowMillis(), settings);
-        if (news || replaced) {
-            claims.add(member, told);
+        long forwarded = DepartedMembers.source(member, replaced ? local.id() : source, local.nowMillis(), settings);
+        if (broadcast || replaced) {
+            claims.add(member, forwarded);
         }
         if (member.status() == Status.SUSPECT) {
-            beginSuspicion(member, source);
+            startSuspicion(member, source);
         } else if (suspicions != null) {
-            suspicions.end(member.id());
+            suspicions.cancel(member.id());
         }
-        discovery.noted(member, told);
+        discovery.onClaim(member, forwarded);
     }
 
-    // --- twins -----------------------------------------------------------------------------------------------------
+    // --- duplicate identities --------------------------------------------------------------------------------------
 
-    private Twins twins() {
-        Twins known = twins;
+    private DuplicateDetector duplicates() {
+        DuplicateDetector known = duplicates;
         if (known == null) {
-            known = new Twins(local, settings, extension, startedNanos);
-            twins = known;
+            known = new DuplicateDetector(local, settings, extension, startedNanos);
+            duplicates = known;
         }
         return known;
     }
 
     /**
-     * Takes a datagram whose sender has this agent's id. If there are two such agents, the one that started first
-     * claims its place anew, so that all follow it.
+     * Handles a datagram that has this agent's id as its sender. If a duplicate is confirmed, the older agent raises
+     * its incarnation, so that all members switch to its address.
      */
-    public void face(DatagramReader datagram, Address from) {
-        if (twins().face(datagram, from)) {
-            outdo(local.self().incarnation());
+    public void onOwnId(DatagramReader datagram, Address from) {
+        if (duplicates().onOwnId(datagram, from)) {
+            refute(local.self().incarnation());
         }
     }
 
-    /** Takes the timer for the next question to the other agent with this key. */
-    public void twin(long turn) {
-        twins().fire(turn);
+    /** Handles the timer for the next challenge to a duplicate. */
+    public void onDuplicateTimer(long turn) {
+        duplicates().fire(turn);
     }
 
     // --- suspicion -------------------------------------------------------------------------------------------------
 
-    /** Suspects a member that did not answer this agent's own probe. */
+    /** Suspects a member that failed this agent's own probe. */
     private void suspect(Member target) {
-        Member held = local.roster().find(target.id());
-        if (held == null || !held.status().live() || held.incarnation() != target.incarnation()) {
+        Member current = local.roster().find(target.id());
+        if (current == null || !current.status().live() || current.incarnation() != target.incarnation()) {
             return;
         }
-        if (held.status() == Status.SUSPECT) {
-            confirm(held, local.id());
+        if (current.status() == Status.SUSPECT) {
+            confirm(current, local.id());
         } else {
-            believe(held.with(Status.SUSPECT), held.status(), local.id(), true);
+            applyClaim(current.with(Status.SUSPECT), current.status(), local.id(), true);
         }
     }
 
-    private void beginSuspicion(Member member, long source) {
-        suspicions().begin(member, source);
+    private void startSuspicion(Member member, long source) {
+        suspicions().start(member, source);
         int live = local.roster().live();
         boolean eager = local.random().nextDouble() * live < settings.eagerProbes();
         if (source != local.id() && eager && !prober.probing(member.id())) {
@@ -268,89 +265,87 @@ public final class Membership implements Piggyback {
         return known;
     }
 
-    /** Takes the timer of the suspicions. */
-    public void suspicion(long turn) {
+    /** Handles the suspicion timer, and declares overdue suspects dead. */
+    public void onSuspicionTimer(long turn) {
         Suspicions all = suspicions();
-        for (Member silent : all.expire(turn)) {
-            if (local.roster().find(silent.id()) != null) {
-                believe(silent.with(Status.DEAD), Status.SUSPECT, local.id(), true);
+        for (Member unresponsive : all.expire(turn)) {
+            if (local.roster().find(unresponsive.id()) != null) {
+                applyClaim(unresponsive.with(Status.DEAD), Status.SUSPECT, local.id(), true);
             }
         }
-        all.awaitNext();
+        all.scheduleNext();
     }
 
     // --- probes ----------------------------------------------------------------------------------------------------
 
-    /** Returns the part that probes members. */
     public Prober prober() {
         return prober;
     }
 
     /**
-     * Answers a probe. If its datagram comes from another address than the member's, there may be a router between
-     * them, or another agent with the member's key. Now and then the member is told, so that it can find out.
+     * Acknowledges a ping. If it came from an address other than the member's, there is either a NAT in between or a
+     * duplicate identity. The member is notified, at a limited rate, so that it can find out which.
      */
-    public void ping(Message.Ping message, long sender, Reply reply) {
+    public void onPing(Message.Ping message, long sender, Reply reply) {
         if (message.target() == local.id()) {
-            reply.sayUrgently(new Message.Ack(message.sequence()));
+            reply.addUrgent(new Message.Ack(message.sequence()));
         }
-        Member held = local.roster().find(sender);
-        if (held != null && !held.address().equals(reply.to())) {
+        Member current = local.roster().find(sender);
+        if (current != null && !current.address().equals(reply.to())) {
             reply.flush();
-            twins().warn(held, held.at(reply.to()), settings.healIntervalNanos());
+            duplicates().warn(current, current.at(reply.to()), settings.healIntervalNanos());
         }
     }
 
-    /** Probes another member for a peer that does not reach it. */
-    public void pingRequest(Message.PingRequest message, Reply reply) {
-        Member held = local.roster().find(message.target());
+    /** Probes a member on behalf of a peer (an indirect probe). */
+    public void onPingRequest(Message.PingRequest message, Reply reply) {
+        Member current = local.roster().find(message.target());
         Address address = message.address();
-        Member target = held != null ? held : new Member(message.target(), address, 0, Status.ALIVE, "");
+        Member target = current != null ? current : new Member(message.target(), address, 0, Status.ALIVE, "");
         reply.flush();
         prober.probe(target, reply.to(), message.sequence());
     }
 
-    /** Takes the timer of a probe. */
-    public void timeout(long turn) {
-        Member silent = prober.timeout(turn);
-        if (silent != null) {
-            suspect(silent);
+    /** Handles a probe timeout. */
+    public void onProbeTimeout(long turn) {
+        Member unresponsive = prober.onTimeout(turn);
+        if (unresponsive != null) {
+            suspect(unresponsive);
         }
     }
 
     // --- rosters ---------------------------------------------------------------------------------------------------
 
-    /** Returns the part that compares rosters with other members. */
-    public Rosters rosters() {
-        Rosters known = rosters;
+    public RosterSync rosters() {
+        RosterSync known = rosters;
         if (known == null) {
-            known = new Rosters(local, settings, claims);
+            known = new RosterSync(local, settings, claims);
             rosters = known;
         }
         return known;
     }
 
     /**
-     * Answers an agent that joins, or that looks for a swarm it lost. An agent of this group is told all members. One
-     * that comes from elsewhere is told a few live ones, since many may come at once. It learns the rest by comparing
-     * rosters.
+     * Responds to a join request, from a new agent or one that is healing a partition. A member of this group gets the
+     * full roster. Any other agent gets a few live members, because many may join at once, and learns the rest by
+     * roster synchronisation.
      *
-     * @param near whether the sender already names this group
+     * @param sameGroup whether the sender already belongs to this group
      */
-    public void welcome(Message.Join message, boolean near, Reply reply) {
-        reply.flush(); // the reply must be closed before others are told of the new member
-        if (near) {
-            hear(message.self(), message.self().id(), true);
+    public void onJoin(Message.Join message, boolean sameGroup, Reply reply) {
+        reply.flush(); // applying the claim may send datagrams, so the reply must be closed first
+        if (sameGroup) {
+            onClaim(message.self(), message.self().id(), true);
         }
         if (!reply.to().equals(message.self().address())) {
-            twins().warn(message.self(), message.self().at(reply.to()), 1);
+            duplicates().warn(message.self(), message.self().at(reply.to()), 1);
         }
-        Member held = local.roster().find(message.self().id());
-        if (held != null && held.status() != Status.ALIVE) {
-            reply.say(new Message.Update(held, local.id()));
+        Member current = local.roster().find(message.self().id());
+        if (current != null && current.status() != Status.ALIVE) {
+            reply.say(new Message.Update(current, local.id()));
         }
-        rosters().introduce(near, reply);
-        discovery.name(dead -> {
+        rosters().introduce(sameGroup, reply);
+        discovery.piggybackDead(dead -> {
             reply.say(dead);
             return !reply.exhausted();
         });
@@ -358,10 +353,10 @@ public final class Membership implements Piggyback {
 
     // --- leaving ---------------------------------------------------------------------------------------------------
 
-    /** Tells the others that this agent leaves. From now on it does not count itself as a member. */
+    /** Announces that this agent is leaving. From now on it does not count itself as live. */
     public void leave() {
         Member gone = local.self().with(Status.LEFT);
-        local.believe(gone);
+        local.applyClaim(gone);
         local.enter(Lifecycle.LEAVING);
         claims.add(gone, local.id());
     }
@@ -384,11 +379,11 @@ public final class Membership implements Piggyback {
     }
 
     @Override
-    public void told() {
+    public void onRoundSent() {
         if (!claims.isEmpty()) {
             int live = local.roster().live();
             int decades = (int) Math.ceil(Math.log10(live + 1));
-            claims.drop(TELLINGS_PER_DECADE * decades + (live <= DIRECT_TELLINGS_MAX ? live : 0));
+            claims.drop(RETRANSMIT_MULTIPLIER * decades + (live <= SMALL_SWARM_MAX ? live : 0));
         }
     }
 }

@@ -1,21 +1,21 @@
 package io.murmur.protocol.membership;
 
 /**
- * The settings of membership, named as in SWIM and Lifeguard.
+ * The failure detector's settings, in the terms of SWIM and Lifeguard.
  *
- * @param probeIntervalNanos the time between two probes of an agent, each of one member
- * @param probeTimeoutNanos after this time a probe goes on through relays, and after the same time again it fails
- * @param indirectProbes the least number of relays that are asked if the target is silent; large swarms ask more
- * @param suspicionScale the shortest suspicion lasts this times log10 of the swarm's size, in probe intervals; at least
- *     three quarters of one
- * @param suspicionFactorMax the longest suspicion lasts this times the shortest
- * @param confirmations after this many independent suspicions the shortest time holds
- * @param eagerProbes how many agents on average probe a member at once when they hear that it is suspected
- * @param awarenessMax how much an agent slows down at most when it notices its own slowness; 0 for never
- * @param joinRetryNanos the time between attempts to join; it doubles up to the heal interval
+ * @param probeIntervalNanos the protocol period: the time between two probes, each of one member
+ * @param probeTimeoutNanos the timeout of the direct probe, and again of the indirect probes that follow
+ * @param indirectProbes the minimum number of relays for indirect probes; large swarms use more
+ * @param suspicionScale the minimum suspicion timeout is this times log10 of the swarm size, in probe intervals, and at
+ *     least 0.75 intervals
+ * @param suspicionFactorMax the maximum suspicion timeout, as a multiple of the minimum
+ * @param confirmations the number of independent confirmations that reduce the timeout to its minimum
+ * @param eagerProbes the expected number of agents that probe a suspect as soon as they learn of the suspicion
+ * @param awarenessMax the maximum local health multiplier; 0 disables it
+ * @param joinRetryNanos the initial delay between join attempts; doubles up to the heal interval
  * @param healIntervalNanos the time between attempts to reach dead members and missing seeds
- * @param forgetNanos how long dead members are remembered, and looked for
- * @param membersMax the most members that an agent remembers
+ * @param forgetNanos how long dead members are remembered and retried
+ * @param membersMax the maximum roster size
  */
 public record MembershipSettings(
         long probeIntervalNanos,
@@ -31,7 +31,7 @@ public record MembershipSettings(
         long forgetNanos,
         int membersMax) {
     private static final long MILLI = 1_000_000L;
-    /** The shortest suspicion in the smallest swarm, in probe intervals. */
+    /** The lower bound of the suspicion timeout, in probe intervals. */
     private static final double SUSPICION_FLOOR = 0.75;
 
     public MembershipSettings {
@@ -40,11 +40,11 @@ public record MembershipSettings(
                     + " ns twice in " + probeIntervalNanos + " ns");
         }
         if (suspicionScale <= 0 || suspicionFactorMax < 1) {
-            throw new IllegalArgumentException("suspicion must last, and not shrink below its least");
+            throw new IllegalArgumentException("suspicionScale must be positive, and suspicionFactorMax at least 1");
         }
     }
 
-    /** Returns the settings for a local network, with a probe every second. */
+    /** Returns the defaults for a local network, with a probe every second. */
     public static MembershipSettings lan() {
         return new MembershipSettings(
                 1_000 * MILLI,
@@ -62,14 +62,14 @@ public record MembershipSettings(
     }
 
     /**
-     * Returns the time in which a swarm of any size notices that one part of it does not hear another. A probe fails
-     * within two intervals, and the longest suspicion follows.
+     * Returns the worst-case time to detect a partition at any swarm size: two probe intervals plus the maximum
+     * suspicion timeout.
      */
-    public long noticeNanosMax() {
+    public long detectionNanosMax() {
         return 2 * probeIntervalNanos + (long) (suspicionFactorMax * suspicionNanosMin(membersMax));
     }
 
-    /** Returns how long a suspicion lasts at least in a swarm of that size. */
+    /** Returns the minimum suspicion timeout for a swarm of this size. */
     long suspicionNanosMin(int live) {
         return (long) (probeIntervalNanos * Math.max(SUSPICION_FLOOR, suspicionScale * Math.log10(Math.max(1, live))));
     }

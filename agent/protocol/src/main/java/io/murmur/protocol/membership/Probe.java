@@ -4,21 +4,18 @@ import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Member;
 import org.jspecify.annotations.Nullable;
 
-/** A probe that has not ended. */
+/** A probe in flight. */
 final class Probe {
     final int sequence;
     final Member target;
     final long startNanos;
-    /**
-     * The agent that asked for this probe, or null if it is this agent's own. The answer goes there, under that agent's
-     * number.
-     */
+    /** The agent that requested this probe, or null if it is local. The result goes there, with its sequence number. */
     final @Nullable Address requester;
 
     final int requesterSequence;
-    /** The number of relays that were asked; 0 while only the target was. */
+    /** The number of relays used; 0 during the direct probe. */
     int relays;
-    /** The number of relays that answered without having reached the target. */
+    /** The number of relays that responded with a nack. */
     int nacks;
 
     boolean relaying;

@@ -13,35 +13,35 @@ import io.murmur.protocol.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks members whether they run, one in each interval. If a member does not answer, the agent asks it through relays.
- * If that fails too, it tells {@link Membership}.
+ * SWIM's failure detector. Pings one member per interval, falls back to indirect probes through relays, and reports to
+ * {@link Membership} if those time out too.
  *
- * <p>The order meets every member once per cycle (SWIM §4.3), and needs no list. It visits the places of the roster
- * with a stride that has no common divisor with their number, and draws a new stride for every cycle.
+ * <p>Targets are chosen round-robin in random order (SWIM §4.3), without a shuffled list: each cycle walks the roster's
+ * slots with a random stride that is coprime to their number.
  */
 public final class Prober {
     private static final int PROBES_MAX = 32;
-    /** The most probes that run because of what other members said. The rest stays free for the agent's own. */
+    /** The maximum number of concurrent probes triggered by peers. The rest is reserved for the agent's own. */
     private static final int CAUSED_BY_OTHERS_MAX = 24;
-    /** In a roster with many dead members, live ones can be hard to draw. */
+    /** Allows for a roster with many dead members, where draws often fail. */
     private static final int DRAWS_PER_RELAY = 4;
 
     private final AgentContext local;
     private final MembershipSettings settings;
 
-    private final Claims claims;
+    private final ClaimQueue claims;
     private final SwarmDiscovery discovery;
 
     private @Nullable Probe open;
     private int sequence;
     private long turn;
-    private int place;
+    private int slot;
     private int stride = 1;
     private int remaining;
-    /** How much this agent doubts its own health (Lifeguard section IV-A). A slow agent then accuses fewer healthy members. */
+    /** The local health multiplier (Lifeguard §IV-A). It makes a slow agent suspect fewer healthy members. */
     private int awareness;
 
-    Prober(AgentContext local, MembershipSettings settings, Claims claims, SwarmDiscovery discovery) {
+    Prober(AgentContext local, MembershipSettings settings, ClaimQueue claims, SwarmDiscovery discovery) {
 
         this.local = local;
         this.settings = settings;
@@ -50,24 +50,24 @@ public final class Prober {
         this.discovery = discovery;
     }
 
-    /** Starts at a random moment of the interval. */
+    /** Schedules the first probe at a random offset within the interval. */
     void start() {
-        plan((long) (local.random().nextDouble() * settings.probeIntervalNanos()));
+        scheduleNext((long) (local.random().nextDouble() * settings.probeIntervalNanos()));
     }
 
-    /** Takes the timer of the interval. */
-    public void interval(long firedTurn) {
+    /** Handles the probe interval timer. */
+    public void onInterval(long firedTurn) {
         if (firedTurn != turn) {
             return;
         }
         Member target = nextTarget();
         if (target != null) {
-            begin(target, null, 0);
+            startProbe(target, null, 0);
         }
-        plan(local.random().jittered(scaled(settings.probeIntervalNanos())));
+        scheduleNext(local.random().jittered(scaled(settings.probeIntervalNanos())));
     }
 
-    /** Raises or lowers the doubt in this agent's own health, within its bounds. */
+    /** Adjusts the local health multiplier, within its bounds. */
     void changeAwareness(int by) {
         int next = Math.clamp((long) awareness + by, 0, settings.awarenessMax());
         if (next != awareness) {
@@ -76,24 +76,24 @@ public final class Prober {
         }
     }
 
-    /** Returns a time, stretched by that doubt. */
+    /** Scales a duration by the local health multiplier. */
     private long scaled(long nanos) {
         return nanos * (awareness + 1);
     }
 
-    private void plan(long delayNanos) {
+    private void scheduleNext(long delayNanos) {
         local.schedule(delayNanos, Timer.token(Timer.PROBE, ++turn));
     }
 
     private @Nullable Member nextTarget() {
         Roster roster = local.roster();
-        int places = roster.places();
-        for (int attempt = 0; attempt < places; attempt++) {
-            if (remaining <= 0 || place >= places) {
-                shuffle(places);
+        int slots = roster.places();
+        for (int attempt = 0; attempt < slots; attempt++) {
+            if (remaining <= 0 || slot >= slots) {
+                shuffle(slots);
             }
-            Member member = roster.at(place);
-            place = (int) (((long) place + stride) % places);
+            Member member = roster.at(slot);
+            slot = (int) (((long) slot + stride) % slots);
             remaining--;
             if (member != null && member.status().live() && member.id() != local.id()) {
                 return member;
@@ -102,16 +102,16 @@ public final class Prober {
         return null;
     }
 
-    private void shuffle(int places) {
-        remaining = places;
-        place = local.random().nextInt(places);
-        stride = 1 + local.random().nextInt(places);
-        while (!coprime(stride, places)) {
+    private void shuffle(int slots) {
+        remaining = slots;
+        slot = local.random().nextInt(slots);
+        stride = 1 + local.random().nextInt(slots);
+        while (!coprime(stride, slots)) {
             stride++;
         }
     }
 
-    /** Returns whether two positive numbers have no common divisor but 1 (Stein 1967). It needs no division. */
+    /** Returns whether two positive numbers are coprime, by the binary GCD algorithm (Stein 1967), without division. */
     private static boolean coprime(int a, int b) {
         if (((a | b) & 1) == 0) {
             return false;
@@ -127,17 +127,17 @@ public final class Prober {
     }
 
     /**
-     * Probes a member because of what another one said.
+     * Starts a probe that a peer triggered.
      *
-     * @param requester the agent that asked for it, or null
+     * @param requester the agent that sent the ping request, or null for an eager probe
      */
     void probe(Member target, @Nullable Address requester, int requesterSequence) {
         if (count() < CAUSED_BY_OTHERS_MAX) {
-            begin(target, requester, requesterSequence);
+            startProbe(target, requester, requesterSequence);
         }
     }
 
-    private void begin(Member target, @Nullable Address requester, int requesterSequence) {
+    private void startProbe(Member target, @Nullable Address requester, int requesterSequence) {
         if (count() >= PROBES_MAX) {
             return;
         }
@@ -145,10 +145,10 @@ public final class Prober {
         probe.next = open;
         open = probe;
         ping(probe, target);
-        awaitAnswer(probe);
+        scheduleTimeout(probe);
     }
 
-    /** Returns whether a probe of this agent's own waits for the member. */
+    /** Returns whether one of this agent's own probes of the member is in flight. */
     boolean probing(long id) {
         for (Probe probe = open; probe != null; probe = probe.next) {
             if (probe.target.id() == id && probe.requester == null) {
@@ -158,32 +158,32 @@ public final class Prober {
         return false;
     }
 
-    /** Sends a ping. A member under suspicion is told so, since it can refute that. */
-    private void ping(Probe probe, @Nullable Member held) {
+    /** Sends a ping. A suspect also receives the suspicion, so that it can refute it (Lifeguard's buddy system). */
+    private void ping(Probe probe, @Nullable Member current) {
         Address to = probe.target.address();
         DatagramWriter datagram = local.open(to);
         datagram.write(new Message.Ping(probe.sequence, probe.target.id()));
-        if (held != null && held.status() == Status.SUSPECT) {
-            datagram.update(held, local.id());
+        if (current != null && current.status() == Status.SUSPECT) {
+            datagram.update(current, local.id());
         }
         claims.fill(datagram, datagram.capacity());
-        discovery.name(datagram::write);
+        discovery.piggybackDead(datagram::write);
         local.sendUrgent(to, datagram);
     }
 
-    private void awaitAnswer(Probe probe) {
+    private void scheduleTimeout(Probe probe) {
         long timeout = scaled(settings.probeTimeoutNanos());
-        // a relay must answer before its requester gives up
-        long patience = probe.requester == null ? timeout : timeout * 4 / 5;
-        local.schedule(patience, Timer.token(Timer.PROBE_TIMEOUT, probe.sequence));
+        // a relay must send its nack before the requester times out
+        long delay = probe.requester == null ? timeout : timeout * 4 / 5;
+        local.schedule(delay, Timer.token(Timer.PROBE_TIMEOUT, probe.sequence));
     }
 
     /**
-     * Takes the timer of a probe. Returns the target if it answered neither directly nor through a relay, else null.
+     * Handles a probe timeout. Returns the target if the direct and indirect probes have all failed, otherwise null.
      */
     @Nullable
-    Member timeout(long turnOfProbe) {
-        Probe probe = find((int) turnOfProbe);
+    Member onTimeout(long probeSequence) {
+        Probe probe = find((int) probeSequence);
         if (probe == null) {
             return null;
         }
@@ -192,7 +192,7 @@ public final class Prober {
             local.sendUrgent(probe.requester, new Message.Nack(probe.requesterSequence));
         } else if (!probe.relaying) {
             relay(probe);
-            awaitAnswer(probe);
+            scheduleTimeout(probe);
         } else {
             remove(probe);
             fail(probe);
@@ -204,11 +204,11 @@ public final class Prober {
     private void relay(Probe probe) {
         probe.relaying = true;
         ping(probe, local.roster().find(probe.target.id()));
-        long[] asked = new long[relays()];
-        for (int i = 0; probe.relays < asked.length && i < DRAWS_PER_RELAY * asked.length; i++) {
+        long[] chosen = new long[relays()];
+        for (int i = 0; probe.relays < chosen.length && i < DRAWS_PER_RELAY * chosen.length; i++) {
             Member relay = local.randomPeer();
-            if (relay != null && relay.id() != probe.target.id() && !contains(asked, probe.relays, relay.id())) {
-                asked[probe.relays++] = relay.id();
+            if (relay != null && relay.id() != probe.target.id() && !contains(chosen, probe.relays, relay.id())) {
+                chosen[probe.relays++] = relay.id();
                 local.sendUrgent(
                         relay.address(),
                         new Message.PingRequest(probe.sequence, probe.target.id(), probe.target.address()));
@@ -226,9 +226,9 @@ public final class Prober {
     }
 
     /**
-     * Returns how many relays to ask. In a larger swarm more agents probe, and everybody hears of every false
-     * suspicion. So fewer probes may fail by bad luck: half a relay more for every doubling keeps the number of false
-     * suspicions about the same at a loss of 10 %.
+     * Returns the number of relays. A larger swarm runs more probes, and gossips every false suspicion to all members,
+     * so each probe must be less likely to fail through packet loss. Half a relay more per doubling keeps the
+     * swarm-wide rate of false suspicions roughly constant at 10% loss.
      */
     private int relays() {
         int doublings =
@@ -239,12 +239,12 @@ public final class Prober {
     private void fail(Probe probe) {
         local.observe(
                 new Event.ProbeEnded(probe.target.id(), ProbeOutcome.FAILED, local.nowNanos() - probe.startNanos));
-        // relays that answered prove this agent's own link; without one the fault may be here
+        // a nack proves that the local link works; each missing one suggests a local problem
         changeAwareness(probe.relays > 0 ? probe.relays - probe.nacks : 1);
     }
 
-    /** Takes the answer of a target, or of a relay for it. */
-    public void ack(Message.Ack message, long sender) {
+    /** Handles an ack from the target, or one forwarded by a relay. */
+    public void onAck(Message.Ack message, long sender) {
         Probe probe = find(message.sequence());
         if (probe == null) {
             return;
@@ -259,8 +259,8 @@ public final class Prober {
         local.observe(new Event.ProbeEnded(probe.target.id(), outcome, local.nowNanos() - probe.startNanos));
     }
 
-    /** Takes the answer of a relay that did not reach the target. */
-    public void nack(Message.Nack message) {
+    /** Handles a nack from a relay that could not reach the target. */
+    public void onNack(Message.Nack message) {
         Probe probe = find(message.sequence());
         if (probe != null && probe.nacks < probe.relays) {
             probe.nacks++;
@@ -289,7 +289,7 @@ public final class Prober {
         }
     }
 
-    /** Returns the number of open probes. */
+    /** Returns the number of probes in flight. */
     int count() {
         int count = 0;
         for (Probe probe = open; probe != null; probe = probe.next) {

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps the members under suspicion. Each has some time to refute it. The time begins long, and shrinks with the
- * logarithm of the number of independent accusers, down to a minimum (Lifeguard §IV-B). So one slow accuser cannot
- * remove a live member, and many accusers remove a dead one soon.
+ * Tracks suspected members, each of which has a timeout in which to refute. The timeout starts at its maximum, and
+ * falls logarithmically to its minimum with the number of independent confirmations (Lifeguard §IV-B). One slow accuser
+ * therefore cannot remove a live member, while many accusers remove a dead one quickly.
  */
 final class Suspicions {
     private final AgentContext local;
@@ -18,43 +18,42 @@ final class Suspicions {
     private long turn;
     private long dueNanos = Long.MAX_VALUE;
 
-    /** A member under suspicion. */
     private static final class Suspicion {
         final Member member;
         private final long startNanos;
-        private final long leastNanos;
-        private final long mostNanos;
+        private final long minNanos;
+        private final long maxNanos;
         private final long[] accusers;
-        private int accused = 1;
+        private int accuserCount = 1;
 
-        private Suspicion(Member member, long accuser, long startNanos, long least, long most, int wanted) {
+        private Suspicion(Member member, long accuser, long startNanos, long min, long max, int wanted) {
             this.member = member;
             this.startNanos = startNanos;
-            this.leastNanos = least;
-            this.mostNanos = most;
+            this.minNanos = min;
+            this.maxNanos = max;
             this.accusers = new long[wanted + 1];
             this.accusers[0] = accuser;
         }
 
-        /** Counts another accuser. Returns false if it was counted before, or if there are enough. */
+        /** Adds a confirmation. Returns false if this accuser was already counted, or if there are enough. */
         boolean confirm(long accuser) {
-            if (accused == accusers.length) {
+            if (accuserCount == accusers.length) {
                 return false;
             }
-            for (int i = 0; i < accused; i++) {
+            for (int i = 0; i < accuserCount; i++) {
                 if (accusers[i] == accuser) {
                     return false;
                 }
             }
-            accusers[accused++] = accuser;
+            accusers[accuserCount++] = accuser;
             return true;
         }
 
-        /** Returns when the member counts as dead, unless it refutes that. */
+        /** Returns when the member is declared dead, unless it refutes first. */
         long deadlineNanos() {
             int wanted = accusers.length - 1;
-            double progress = wanted == 0 ? 1 : Math.log(accused) / Math.log(wanted + 1.0);
-            return startNanos + Math.max(leastNanos, (long) (mostNanos - progress * (mostNanos - leastNanos)));
+            double progress = wanted == 0 ? 1 : Math.log(accuserCount) / Math.log(wanted + 1.0);
+            return startNanos + Math.max(minNanos, (long) (maxNanos - progress * (maxNanos - minNanos)));
         }
     }
 
@@ -63,28 +62,28 @@ final class Suspicions {
         this.settings = settings;
     }
 
-    /** Begins to suspect a member. An earlier suspicion of it ends. */
-    void begin(Member member, long accuser) {
-        end(member.id());
+    /** Starts suspecting a member, replacing any earlier suspicion of it. */
+    void start(Member member, long accuser) {
+        cancel(member.id());
         int live = local.roster().live();
-        long least = settings.suspicionNanosMin(live);
-        long most = (long) (least * settings.suspicionFactorMax());
+        long min = settings.suspicionNanosMin(live);
+        long max = (long) (min * settings.suspicionFactorMax());
         int wanted = Math.max(0, Math.min(settings.confirmations(), live - 3));
         if (open.isEmpty()) {
             open = new ArrayList<>(1);
         }
-        Suspicion suspicion = new Suspicion(member, accuser, local.nowNanos(), least, most, wanted);
+        Suspicion suspicion = new Suspicion(member, accuser, local.nowNanos(), min, max, wanted);
         open.add(suspicion);
-        await(suspicion.deadlineNanos());
+        scheduleAt(suspicion.deadlineNanos());
     }
 
-    /** Counts another accuser of a member. Returns false if it was counted before, or if there are enough. */
+    /** Adds a confirmation for a member. Returns false if this accuser was already counted, or if there are enough. */
     boolean confirm(long id, long accuser) {
         for (Suspicion suspicion : open) {
             if (suspicion.member.id() == id) {
                 boolean counts = suspicion.confirm(accuser);
                 if (counts) {
-                    await(suspicion.deadlineNanos());
+                    scheduleAt(suspicion.deadlineNanos());
                 }
                 return counts;
             }
@@ -92,9 +91,7 @@ final class Suspicions {
         return false;
     }
 
-    /**
-     * Takes the timer. Removes and returns the members whose time is over. An earlier deadline may have replaced it.
-     */
+    /** Handles the timer, unless it is stale. Removes and returns the members whose timeout has elapsed. */
     List<Member> expire(long firedTurn) {
         if (firedTurn != turn) {
             return List.of();
@@ -104,21 +101,21 @@ final class Suspicions {
                 .filter(suspicion -> suspicion.deadlineNanos() <= local.nowNanos())
                 .map(suspicion -> suspicion.member)
                 .toList();
-        due.forEach(member -> end(member.id()));
+        due.forEach(member -> cancel(member.id()));
         return due;
     }
 
-    /** Waits for the next deadline, if a member is suspected. */
-    void awaitNext() {
+    /** Schedules the timer for the earliest deadline, if any. */
+    void scheduleNext() {
         long earliest = Long.MAX_VALUE;
         for (Suspicion suspicion : open) {
             earliest = Math.min(earliest, suspicion.deadlineNanos());
         }
-        await(earliest);
+        scheduleAt(earliest);
     }
 
-    /** Waits with a single timer. Timers cannot be cancelled, and the claims of others must not start many. */
-    private void await(long deadlineNanos) {
+    /** Uses a single timer, because timers cannot be cancelled and peers' claims must not be able to create many. */
+    private void scheduleAt(long deadlineNanos) {
         if (deadlineNanos < dueNanos) {
             dueNanos = deadlineNanos;
             long delay = Math.max(0, deadlineNanos - local.nowNanos());
@@ -126,7 +123,7 @@ final class Suspicions {
         }
     }
 
-    void end(long id) {
+    void cancel(long id) {
         if (!open.isEmpty()) {
             open.removeIf(suspicion -> suspicion.member.id() == id);
         }

@@ -13,33 +13,32 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the swarm. At the start the agent asks its seeds until one answers. Later it asks a dead member now and then,
- * and in a flat swarm also a seed that is not a member. So the two sides of a partition find each other again.
+ * Joins the swarm and heals partitions. At start-up the agent retries its seeds until one responds. Afterwards it
+ * periodically sends a join to a dead member, and in a flat swarm also to a seed that is not a live member.
  */
 public final class SwarmDiscovery {
     /**
-     * How many seeds an agent asks at a time in a flat swarm. If there are groups, it asks one, since an agent joins
-     * one group only.
+     * The number of seeds contacted per attempt in a flat swarm. With groups it is one, as an agent joins one group.
      */
-    private static final int SEEDS_ASKED = 3;
+    private static final int SEEDS_PER_ATTEMPT = 3;
 
-    /** How many dead members an agent asks at a time if it knows more of them than live ones. */
-    private static final int DEAD_ASKED = 3;
+    /** The number of dead members contacted per attempt when they outnumber the live ones. */
+    private static final int DEAD_PER_ATTEMPT = 3;
 
-    /** Attempts to reach remembered members before the agent goes on alone: 30 s with the default settings. */
+    /** Attempts to reach remembered members before the agent continues alone: 30 s with the default settings. */
     private static final int REMEMBERED_ATTEMPTS = 11;
 
     private final AgentContext local;
     private final MembershipSettings settings;
     private final Extension extension;
     private List<Address> seeds = List.of();
-    /** Whether the agent waits for a seed without a timeout. */
+    /** Whether the agent waits for a seed indefinitely. */
     private boolean required;
     /** Null until a member dies or leaves. */
-    private @Nullable Departed departed;
+    private @Nullable DepartedMembers departed;
 
     private long turn;
-    /** Attempts to join since the start; 0 once the agent has joined. */
+    /** Join attempts since the start; 0 once the agent has joined. */
     private int attempts;
 
     SwarmDiscovery(AgentContext local, MembershipSettings settings, Extension extension) {
@@ -48,7 +47,7 @@ public final class SwarmDiscovery {
         this.extension = extension;
     }
 
-    /** Takes the addresses of the seeds. A host that resolves names may call this at any time. */
+    /** Replaces the seeds. A host that resolves names may call this at any time. */
     public void seeds(SeedList list) {
         Address self = local.self().address();
         boolean none = seeds.isEmpty();
@@ -71,24 +70,24 @@ public final class SwarmDiscovery {
         if (local.lifecycle() == Lifecycle.JOINING) {
             join(turn);
         } else {
-            planHeal();
+            scheduleHeal();
         }
     }
 
-    /** Asks seeds for the swarm, and again until one answers. */
+    /** Makes a join attempt, and schedules a retry with exponential back-off. */
     public void join(long firedTurn) {
         if (firedTurn != turn) {
             return;
         }
-        if (local.lifecycle() == Lifecycle.JOINING && goesOnAlone()) {
+        if (local.lifecycle() == Lifecycle.JOINING && continuesAlone()) {
             local.enter(Lifecycle.READY);
         }
         if (local.lifecycle() != Lifecycle.JOINING) {
-            planHeal(); // the agent has founded a swarm itself
+            scheduleHeal(); // the agent has bootstrapped its own swarm
             return;
         }
         if (!seeds.isEmpty()) {
-            askSeeds();
+            contactSeeds();
         }
         long delay = settings.joinRetryNanos() << Math.min(attempts++, 10);
         local.schedule(
@@ -96,64 +95,61 @@ public final class SwarmDiscovery {
                 Timer.token(Timer.JOIN, ++turn));
     }
 
-    /** In a tree the extension decides this, since it must found a group first. */
-    private boolean goesOnAlone() {
+    /** In a tree the extension decides this, because it must bootstrap a group first. */
+    private boolean continuesAlone() {
         return !required && !extension.formsGroups() && (seeds.isEmpty() || attempts >= REMEMBERED_ATTEMPTS);
     }
 
-    private void askSeeds() {
+    private void contactSeeds() {
         int first = local.random().nextInt(seeds.size());
-        for (int i = 0; i < Math.min(extension.formsGroups() ? 1 : SEEDS_ASKED, seeds.size()); i++) {
+        for (int i = 0; i < Math.min(extension.formsGroups() ? 1 : SEEDS_PER_ATTEMPT, seeds.size()); i++) {
             Address seed = seeds.get((first + i) % seeds.size());
             if (!extension.asksSeed(seed)) {
-                ask(seed);
+                sendJoin(seed);
             }
         }
     }
 
     /**
-     * Takes a claim about a member that is believed from now on.
+     * Records a claim that was just applied.
      *
-     * @param source the source to tell it on with
+     * @param source the source field that it is forwarded with
      */
-    void noted(Member member, long source) {
+    void onClaim(Member member, long source) {
         if (local.lifecycle() == Lifecycle.JOINING && member.status().live()) {
             local.enter(Lifecycle.READY);
-            planHeal();
+            scheduleHeal();
         }
         if (departed == null && !member.status().live()) {
-            departed = new Departed(local);
+            departed = new DepartedMembers(local);
         }
         if (departed != null) {
-            departed.noted(member, source);
+            departed.onClaim(member, source);
         }
     }
 
-    /** Returns the dead members that this agent waits for. */
+    /** Returns the dead members that block tombstone collection. */
     public List<Departure> dead() {
         return departed == null || local.roster().dead() == 0 ? List.of() : departed.dead();
     }
 
     /**
-     * Names some of the dead to another member, which may have joined since they died.
+     * Piggybacks some dead members for a peer, which may have joined after they died.
      *
-     * @param said takes a claim, and returns false if there is no room for it
+     * @param sink appends a claim, and returns false if it does not fit
      */
-    void name(Predicate<Message> said) {
+    void piggybackDead(Predicate<Message> sink) {
         if (departed != null) {
-            departed.name(said);
+            departed.piggyback(sink);
         }
     }
 
-    private void planHeal() {
+    private void scheduleHeal() {
         attempts = 0;
         local.schedule(local.random().jittered(settings.healIntervalNanos()), Timer.token(Timer.HEAL, ++turn));
     }
 
-    /**
-     * Asks a dead member and a missing seed whether they are back, and forgets members that have been gone for too
-     * long.
-     */
+    /** Contacts a dead member and a missing seed, and forgets long-departed members. */
     public void heal(long firedTurn) {
         if (firedTurn != turn || local.lifecycle() != Lifecycle.READY) {
             return;
@@ -161,10 +157,12 @@ public final class SwarmDiscovery {
         if (departed != null) {
             departed.forget(settings.forgetNanos());
             List<Departure> dead = departed.dead();
-            // an agent that knows more dead members than live ones is probably itself cut off
-            int asked = dead.size() > local.roster().live() ? DEAD_ASKED : 1;
-            for (int i = 0; i < asked && !dead.isEmpty(); i++) {
-                ask(dead.remove(local.random().nextInt(dead.size())).member().address());
+            // an agent that sees more dead members than live ones is probably partitioned itself
+            int count = dead.size() > local.roster().live() ? DEAD_PER_ATTEMPT : 1;
+            for (int i = 0; i < count && !dead.isEmpty(); i++) {
+                sendJoin(dead.remove(local.random().nextInt(dead.size()))
+                        .member()
+                        .address());
             }
         }
         if (!extension.formsGroups() && !seeds.isEmpty()) {
@@ -172,13 +170,13 @@ public final class SwarmDiscovery {
             boolean missing = !local.roster()
                     .any(member -> member.status().live() && member.address().equals(seed));
             if (missing) {
-                ask(seed);
+                sendJoin(seed);
             }
         }
-        planHeal();
+        scheduleHeal();
     }
 
-    private void ask(Address address) {
+    private void sendJoin(Address address) {
         local.send(address, new Message.Join(local.self()));
     }
 }

@@ -10,19 +10,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies many changes to a trie in one descent.
  *
- * <p>At each level it splits the changes by the next bit of their keys, and each part goes down its own side. On the
- * way up it makes a new node only if one of its halves changed.
+ * <p>Each level partitions the changes by the next key bit and recurses into both sides. A node is rebuilt only if one
+ * of its children changed.
  */
 final class Batch {
 
     private final Leaf[] changes;
 
-    /** @param changes sorted by key, with no key twice */
+    /** @param changes sorted by key, without duplicates */
     Batch(Leaf[] changes) {
         this.changes = changes;
     }
 
-    /** The change that removes a leaf: a leaf with the hash of nothing. */
+    /** A removal, represented as a leaf with the zero hash. */
     record Removal(Hash key) implements Leaf {
         @Override
         public Hash content() {
@@ -47,7 +47,7 @@ final class Batch {
         Arrays.sort(changes, Comparator.comparing(Leaf::key));
         for (int i = 1; i < changes.length; i++) {
             if (changes[i].key().equals(changes[i - 1].key())) {
-                throw new IllegalArgumentException("two changes of key " + changes[i].key());
+                throw new IllegalArgumentException("duplicate change for key " + changes[i].key());
             }
         }
         return new Batch(changes);
@@ -58,7 +58,7 @@ final class Batch {
         return apply(top, 0, 0, changes.length);
     }
 
-    @SuppressWarnings("ReferenceEquality") // a half without a change comes back as the very same node
+    @SuppressWarnings("ReferenceEquality") // an unchanged subtree is returned as the same instance
     private @Nullable Node apply(@Nullable Node node, int depth, int from, int to) {
         if (from == to) {
             return node;
@@ -97,7 +97,7 @@ final class Batch {
         return new Branch(left, right);
     }
 
-    /** Returns the first change in a range whose key has a 1 at this depth. */
+    /** Returns the index of the first change in the range whose key has a 1 at this depth. */
     private int split(int depth, int from, int to) {
         int low = from;
         int high = to;

@@ -4,11 +4,10 @@ import io.murmur.protocol.merkle.Trie.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A subtree with two leaves or more. One half may be empty, and then the other is a branch too.
+ * A subtree with at least two leaves. If one child is empty, the other is also a branch.
  *
- * <p>Its hash is computed when it is first needed, since most branches of a state that changes quickly are replaced
- * before that. Several threads may compute it at the same time and get the same result. A {@link Hash} is immutable, so
- * it can be read without a lock.
+ * <p>The hash is computed lazily, because under heavy writes most branches are replaced before it is needed. The race
+ * on it is benign: every thread computes the same immutable {@link Hash}.
  */
 final class Branch implements Node {
     private final @Nullable Node left;
@@ -37,7 +36,6 @@ final class Branch implements Node {
         return size;
     }
 
-    /** Returns the hash of the whole subtree. */
     Hash hash(Hasher hasher) {
         Hash known = hash;
         if (known == null) {
@@ -47,9 +45,9 @@ final class Branch implements Node {
         return known;
     }
 
-    /** Returns the hash if it has been computed, else null. */
+    /** Returns the hash if it has been computed, otherwise null. */
     @Nullable
-    Hash known() {
+    Hash cachedHash() {
         return hash;
     }
 }

@@ -7,20 +7,20 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A 256-bit hash in four big-endian longs. So comparing two takes a few cycles, and there is no array to follow.
+ * A 256-bit hash, stored as four big-endian longs so that a comparison takes a few cycles and no indirection.
  *
- * <p>Bit 0 is the most significant bit of the first byte. So hashes have the same order as paths and as unsigned
- * numbers. {@link #ZERO} stands for "nothing here". No input is known that hashes to it.
+ * <p>Bit 0 is the most significant bit of the first byte, so hashes sort the same as trie paths and as unsigned
+ * numbers. {@link #ZERO} means empty; it has no known preimage.
  */
 public final class Hash implements Comparable<Hash> {
 
-    /** The length of every encoded hash, in bytes. */
+    /** The encoded length, in bytes. */
     public static final int BYTES = 32;
 
-    /** The length of every hash, in bits. The valid indices of {@link #bit} are 0 to 255. */
+    /** The length in bits. */
     public static final int BITS = 256;
 
-    /** The hash of nothing: an empty subtree. */
+    /** The hash of an empty subtree. */
     public static final Hash ZERO = new Hash(0, 0, 0, 0);
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -43,9 +43,9 @@ public final class Hash implements Comparable<Hash> {
     }
 
     /**
-     * Reads {@value #BYTES} bytes from {@code offset} on.
+     * Reads {@value #BYTES} bytes at {@code offset}.
      *
-     * @throws IndexOutOfBoundsException if the array ends before them
+     * @throws IndexOutOfBoundsException if the array is too short
      */
     public static Hash read(byte[] from, int offset) {
         return new Hash(
@@ -56,9 +56,9 @@ public final class Hash implements Comparable<Hash> {
     }
 
     /**
-     * Reads what {@link #hex} writes: 64 hexadecimal digits, of either case.
+     * Parses 64 hexadecimal digits of either case; the inverse of {@link #hex}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException for any other input
      */
     public static Hash parse(String hex) {
         if (hex.length() != 2 * BYTES) {
@@ -68,9 +68,9 @@ public final class Hash implements Comparable<Hash> {
     }
 
     /**
-     * Writes {@value #BYTES} bytes from {@code offset} on.
+     * Writes {@value #BYTES} bytes at {@code offset}.
      *
-     * @throws IndexOutOfBoundsException if the array ends before them
+     * @throws IndexOutOfBoundsException if the array is too short
      */
     public void write(byte[] to, int offset) {
         LONGS.set(to, offset, first);
@@ -80,10 +80,9 @@ public final class Hash implements Comparable<Hash> {
     }
 
     /**
-     * Returns whether the {@value #BYTES} bytes from {@code offset} on are this hash. It compares in place and
-     * allocates nothing.
+     * Returns whether the {@value #BYTES} bytes at {@code offset} equal this hash, without allocating.
      *
-     * @throws IndexOutOfBoundsException if the array ends before them
+     * @throws IndexOutOfBoundsException if the array is too short
      */
     public boolean matches(byte[] bytes, int offset) {
         return ((first ^ (long) LONGS.get(bytes, offset))
@@ -93,7 +92,7 @@ public final class Hash implements Comparable<Hash> {
                 == 0;
     }
 
-    /** Returns one bit of this hash, read as a path. Index 0 is the most significant bit, 255 the least. */
+    /** Returns one bit. Index 0 is the most significant bit, 255 the least. */
     public boolean bit(int index) {
         long word = switch (index >>> 6) {
             case 0 -> first;
@@ -105,12 +104,12 @@ public final class Hash implements Comparable<Hash> {
         return (word << index) < 0;
     }
 
-    /** Returns this hash with its first bit set, or cleared. */
-    public Hash beginning(boolean bit) {
+    /** Returns this hash with its first bit set to {@code bit}. */
+    public Hash withFirstBit(boolean bit) {
         return bit(0) == bit ? this : new Hash(first ^ Long.MIN_VALUE, second, third, fourth);
     }
 
-    /** Returns a value that stands for this hash and a number together. The first half stays as it is. */
+    /** Combines this hash with a number. The first 128 bits are unchanged. */
     public Hash mixed(long number) {
         return new Hash(first, second, third ^ number, fourth);
     }
@@ -120,7 +119,7 @@ public final class Hash implements Comparable<Hash> {
         return first;
     }
 
-    /** Returns how many leading bits this hash shares with another, 0 to {@value #BITS}. */
+    /** Returns the length of the common prefix with another hash, 0 to {@value #BITS} bits. */
     public int sharedBits(Hash other) {
         if (first != other.first) {
             return Long.numberOfLeadingZeros(first ^ other.first);

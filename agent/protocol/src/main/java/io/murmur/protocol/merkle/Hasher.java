@@ -7,10 +7,10 @@ import org.bouncycastle.crypto.digests.Blake3Digest;
 import org.bouncycastle.crypto.params.Blake3Parameters;
 
 /**
- * Computes BLAKE3 hashes, with one keyed digest per {@link Domain}. The host lends it to all code that needs hashes.
+ * Computes BLAKE3 hashes, with one keyed digest per {@link Domain}.
  *
- * <p>The domain keys are derived once, here, so a trie node (64 bytes) costs the compression of one block. Not
- * thread-safe, because it owns scratch space. Each thread needs its own.
+ * <p>Domain keys are derived once, so hashing a trie node (64 bytes) costs one compression. Not thread-safe: each
+ * thread needs its own instance.
  */
 public final class Hasher {
 
@@ -27,27 +27,27 @@ public final class Hasher {
         }
     }
 
-    /** Returns the hash of these key bytes. */
+    /** Returns the hash of a key. */
     public Hash key(byte[] bytes, int offset, int length) {
         return hash(Domain.KEY, bytes, offset, length);
     }
 
-    /** Returns the hash of a value's bytes, under which other agents can ask for them. */
+    /** Returns the content hash by which a large value is fetched. */
     public Hash value(byte[] bytes, int offset, int length) {
         return hash(Domain.VALUE, bytes, offset, length);
     }
 
-    /** Returns the hash of a leaf, which binds a key to a content. */
+    /** Returns the hash of a leaf, which binds a key to its content. */
     public Hash leaf(Hash key, Hash content) {
         return pair(Domain.LEAF, key, content);
     }
 
-    /** Returns the hash of the node above two subtrees. {@link Hash#ZERO} stands for an empty one. */
+    /** Returns the hash of an inner node. An empty child is {@link Hash#ZERO}. */
     public Hash node(Hash left, Hash right) {
         return pair(Domain.NODE, left, right);
     }
 
-    /** Returns the hash above two contents, or two such hashes, that one signature covers. */
+    /** Returns the hash of an inner node in the Merkle tree behind a batch signature. */
     public Hash seals(Hash left, Hash right) {
         return pair(Domain.SEALS, left, right);
     }
@@ -61,19 +61,16 @@ public final class Hasher {
         return hash(Domain.ROOT, scratch, 0, Hash.BYTES + Long.BYTES);
     }
 
-    /**
-     * Returns the root of the part of a state that all groups share, from the hash of the half of its trie whose keys
-     * begin with 0.
-     */
+    /** Returns the swarm root, from the hash of the trie half whose keys start with 0. */
     public Hash swarmRoot(Hash half) {
         half.write(scratch, 0);
         return hash(Domain.SWARM_ROOT, scratch, 0, Hash.BYTES);
     }
 
     /**
-     * Returns the hash of a slice of bytes in a domain.
+     * Returns the hash of a byte range in a domain.
      *
-     * @throws IndexOutOfBoundsException if the slice is not inside the array
+     * @throws IndexOutOfBoundsException if the range is outside the array
      */
     public Hash hash(Domain domain, byte[] bytes, int offset, int length) {
         count++;
@@ -83,7 +80,7 @@ public final class Hasher {
         return Hash.read(output, 0);
     }
 
-    /** Returns how many hashes this hasher has computed. */
+    /** Returns the number of hashes computed so far. */
     public long count() {
         return count;
     }

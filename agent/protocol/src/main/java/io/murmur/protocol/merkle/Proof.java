@@ -10,37 +10,35 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proves what a trie holds at one key, or that it holds nothing there. It can be checked with nothing but a root: that
- * of a whole state, or the swarm root, which covers the half of the trie whose keys begin with 0.
+ * A Merkle proof of inclusion or absence for one key. Verifying it needs only a root: that of a full state, or the
+ * swarm root, which covers the keys that start with 0.
  *
- * <p>A proof walks from the root towards the key until the trie ends. That is at the key's own leaf, at an empty
- * subtree, or at another leaf that stands alone in the key's place. The proof lists the sibling of every step. Most
- * steps of a long walk have none, so a bitmap says which do. For one of n random keys that is about log2(n) hashes, or
- * some 700 bytes for 1,000,000 keys.
+ * <p>A proof follows the key's path from the root until it reaches the key's own leaf, an empty subtree, or a different
+ * leaf that is alone on that path. It lists the sibling at each step; a bitmap marks the non-empty ones. For n random
+ * keys that is about log2(n) hashes, or some 700 bytes for 1,000,000 keys.
  *
  * <pre>
- * end       1 byte    0 nothing, 1 another leaf, 2 the key's own leaf; 4 more if the walk begins at the first half
- * watermark 8 bytes   big-endian, not negative; 0 if the walk begins at the first half, whose root says nothing of it
- * depth     2 bytes   0 to 256, one less from the first half: the number of steps
- * siblings  (depth + 7) / 8 bytes, most significant bit first, unused bits 0: which steps have a sibling
+ * end       1 byte    0 empty, 1 another leaf, 2 the key's own leaf; plus 4 for a proof against the swarm root
+ * watermark 8 bytes   big-endian, non-negative; 0 against the swarm root, which does not commit to it
+ * depth     2 bytes   the number of steps: 0 to 256, or to 255 against the swarm root
+ * siblings  (depth + 7) / 8 bytes, most significant bit first, unused bits 0: the steps that have a sibling
  *           32 bytes for each of them, from the root down, never all zero
- * content   32 bytes  unless the end is nothing
+ * content   32 bytes  unless the end is empty
  * key       32 bytes  if the end is another leaf
  * </pre>
- *
- * The last step always has a sibling, because a trie never descends towards a lone leaf. So there is one encoding only.
+ * The last step always has a sibling, because a lone leaf is never pushed down. The encoding is therefore canonical.
  */
 public final class Proof {
 
-    /** The longest encoding, in bytes. Typical ones have some 700. */
+    /** The maximum encoded length, in bytes. A typical proof has about 700. */
     public static final int BYTES_MAX = 11 + Hash.BITS / 8 + (Hash.BITS + 2) * Hash.BYTES;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    private static final int NOTHING = 0;
+    private static final int EMPTY = 0;
     private static final int OTHER = 1;
     private static final int OWN = 2;
-    /** Added to the end if the walk begins one bit deep, at the half whose keys begin with 0. */
+    /** Added to the end code if the path starts at depth 1, in the half whose keys start with 0. */
     private static final int IN_SWARM = 4;
 
     private static final int DEPTH_AT = 9;
@@ -52,40 +50,40 @@ public final class Proof {
         this.bytes = bytes;
     }
 
-    /** What a proof shows. */
+    /** The result of verification. */
     public sealed interface Verdict {
-        /** The key is there, with this content. Compare it with the content hash of the entry that you were given. */
+        /** The key is present. Compare {@code content} with the content hash of the entry in question. */
         record Present(Hash content) implements Verdict {}
 
-        /** Nothing is at the key. */
+        /** The key is absent. */
         record Absent() implements Verdict {}
 
-        /** The proof shows nothing. It belongs to another root or key, or it is made up. */
+        /** The proof is forged, or belongs to another root or key. */
         record Invalid() implements Verdict {}
     }
 
     /** The result of decoding. */
     public sealed interface Decoding {
-        /** The bytes are well formed, which says nothing about their truth. */
+        /** The bytes are well formed. The proof has not been verified. */
         record Decoded(Proof proof) implements Decoding {}
 
-        /** The bytes are not a proof. */
+        /** The bytes are not a valid encoding. */
         record Malformed(Reason reason) implements Decoding {}
     }
 
-    /** Why bytes are not a proof. */
+    /** Why an encoding is malformed. */
     public enum Reason {
-        /** They are shorter or longer than the fields say. */
+        /** The length does not match the fields. */
         LENGTH,
-        /** The kind of end is unknown. */
+        /** The end code is unknown. */
         END,
-        /** The watermark is negative, or the root does not commit to it. */
+        /** The watermark is negative, or is set in a proof against the swarm root. */
         WATERMARK,
         /** There are more steps than a key has bits. */
         DEPTH,
         /** An unused bit is set, or the last step has no sibling. */
         BITMAP,
-        /** A sibling is marked as present, but is the hash of nothing. */
+        /** A sibling is marked as present, but is the zero hash. */
         SIBLING
     }
 
@@ -106,7 +104,7 @@ public final class Proof {
             siblings += (bit ? branch.left() : branch.right()) == null ? 0 : 1;
             node = bit ? branch.right() : branch.left();
         }
-        int end = node instanceof Leaf leaf ? (leaf.key().equals(key) ? OWN : OTHER) : NOTHING;
+        int end = node instanceof Leaf leaf ? (leaf.key().equals(key) ? OWN : OTHER) : EMPTY;
         byte[] bytes = new byte[length(end, depth, siblings)];
         bytes[0] = (byte) (from == 0 ? end : end + IN_SWARM);
         LONG.set(bytes, 1, watermark);
@@ -141,26 +139,26 @@ public final class Proof {
     }
 
     /**
-     * Reads what {@link #encode} wrote and nothing else. It copies the bytes, so the array may be used again. It never
-     * throws on hostile bytes, and never allocates more than {@code length} bytes.
+     * Decodes exactly what {@link #encode} writes. Copies the bytes, so the array may be reused. Never throws on
+     * malformed input, and allocates at most {@code length} bytes.
      *
-     * @throws IndexOutOfBoundsException if the slice is not inside the array
+     * @throws IndexOutOfBoundsException if the range is outside the array
      */
     public static Decoding decode(byte[] from, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, from.length);
-        Reason flaw = flaw(from, offset, length);
-        return flaw == null
+        Reason error = validate(from, offset, length);
+        return error == null
                 ? new Decoding.Decoded(new Proof(Arrays.copyOfRange(from, offset, offset + length)))
-                : new Decoding.Malformed(flaw);
+                : new Decoding.Malformed(error);
     }
 
-    private static @Nullable Reason flaw(byte[] from, int offset, int length) {
+    private static @Nullable Reason validate(byte[] from, int offset, int length) {
         if (length < BITMAP_AT) {
             return Reason.LENGTH;
         }
         int start = start(from[offset]);
         int end = from[offset] - start * IN_SWARM;
-        if (end < NOTHING || end > OWN) {
+        if (end < EMPTY || end > OWN) {
             return Reason.END;
         }
         long watermark = (long) LONG.get(from, offset + 1);
@@ -174,10 +172,10 @@ public final class Proof {
         if (length < BITMAP_AT + (depth + 7) / 8) {
             return Reason.LENGTH;
         }
-        return siblingsFlaw(from, offset, length, end, depth);
+        return validateSiblings(from, offset, length, end, depth);
     }
 
-    private static @Nullable Reason siblingsFlaw(byte[] from, int offset, int length, int end, int depth) {
+    private static @Nullable Reason validateSiblings(byte[] from, int offset, int length, int end, int depth) {
         int bitmap = offset + BITMAP_AT;
         int siblings = 0;
         for (int i = 0; i < (depth + 7) / 8; i++) {
@@ -200,8 +198,8 @@ public final class Proof {
     }
 
     /**
-     * Checks this proof against a root from a trusted source. It costs one hash per step and two more. If the proof
-     * cannot be about this key, it costs none.
+     * Verifies this proof against a trusted root. Costs one hash per step plus two, or none if the proof cannot apply
+     * to this key.
      *
      * @param root {@link Hasher#root} of a trie and its watermark, or {@link Hasher#swarmRoot} if the proof is
      *     {@link #inSwarm}
@@ -231,30 +229,24 @@ public final class Proof {
             Hash sibling = hasSibling(bytes, 0, step) ? Hash.read(bytes, next -= Hash.BYTES) : Hash.ZERO;
             hash = key.bit(start + step) ? hasher.node(sibling, hash) : hasher.node(hash, sibling);
         }
-        Hash shown = inSwarm() ? hasher.swarmRoot(hash) : hasher.root(hash, watermark());
-        if (!shown.equals(root)) {
+        Hash computed = inSwarm() ? hasher.swarmRoot(hash) : hasher.root(hash, watermark());
+        if (!computed.equals(root)) {
             return new Verdict.Invalid();
         }
         return end == OWN ? new Verdict.Present(content) : new Verdict.Absent();
     }
 
-    /**
-     * Returns whether the proof is to be checked against the swarm root, which is the same in all groups, and not
-     * against the root of a state.
-     */
+    /** Returns whether the proof is against the swarm root, which all groups share, rather than a state's root. */
     public boolean inSwarm() {
         return start(bytes[0]) > 0;
     }
 
-    /**
-     * Returns the watermark of the state that was asked, or 0 if the proof is {@link #inSwarm}. It is true only if the
-     * proof verifies.
-     */
+    /** Returns the state's watermark, or 0 if the proof is {@link #inSwarm}. Trust it only after verification. */
     public long watermark() {
         return (long) LONG.get(bytes, 1);
     }
 
-    /** Returns the length of the encoding in bytes, at most {@link #BYTES_MAX}. */
+    /** Returns the encoded length in bytes, at most {@link #BYTES_MAX}. */
     public int encodedLength() {
         return bytes.length;
     }
@@ -262,7 +254,7 @@ public final class Proof {
     /**
      * Writes {@link #encodedLength} bytes.
      *
-     * @throws IndexOutOfBoundsException if the array ends before them
+     * @throws IndexOutOfBoundsException if the array is too short
      */
     public void encode(byte[] to, int offset) {
         System.arraycopy(bytes, 0, to, offset, bytes.length);
@@ -285,13 +277,13 @@ public final class Proof {
 
     private static int end(int end) {
         return switch (end) {
-            case NOTHING -> 0;
+            case EMPTY -> 0;
             case OTHER -> 2;
             default -> 1;
         };
     }
 
-    /** Returns the depth in the trie at which the walk begins. */
+    /** Returns the trie depth at which the path starts. */
     private static int start(byte end) {
         return end >= IN_SWARM ? 1 : 0;
     }

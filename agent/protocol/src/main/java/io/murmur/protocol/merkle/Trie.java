@@ -7,21 +7,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable binary Merkle trie over 256-bit keys.
+ * A persistent binary Merkle trie over 256-bit keys.
  *
  * <p>An empty subtree hashes to {@link Hash#ZERO}. A subtree with exactly one leaf <i>is</i> that leaf, at any depth.
- * Any other is a node over its two halves. So the shape and the hash depend on the content alone, and not on the order
- * of changes. A trie of n random keys is about log2(n) deep (Dahlberg et al., "Efficient Sparse Merkle Trees", 2016;
- * Gao et al., "Jellyfish Merkle Tree", 2021).
+ * Any other subtree is a node over its two halves. Shape and hash therefore depend only on the contents, not on the
+ * order of updates. A trie of n random keys is about log2(n) deep (Dahlberg et al., "Efficient Sparse Merkle Trees",
+ * 2016; Gao et al., "Jellyfish Merkle Tree", 2021).
  *
- * <p>Changing a trie copies the path from the root to the change and shares everything else. A change without effect
- * returns the same trie, so {@code ==} is a cheap first test.
+ * <p>An update copies the path to the change and shares the rest. A no-op returns the same instance, so {@code ==} is a
+ * cheap first test.
  *
- * @param <L> the leaves
+ * @param <L> the leaf type
  */
 public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
 
-    /** The deepest level for {@link #hashAt}, {@link #sizeAt} and {@link #forEachAt}, in bits. */
+    /** The maximum depth for {@link #hashAt}, {@link #sizeAt} and {@link #forEachAt}, in bits. */
     public static final int DEPTH_MAX = 60;
 
     private static final Trie<?> EMPTY = new Trie<>(null);
@@ -32,23 +32,23 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
         this.top = top;
     }
 
-    /** A part of a trie. An empty one is null. */
+    /** A subtree. An empty one is null. */
     sealed interface Node permits Branch, Leaf {}
 
-    /** What a trie holds: anything with a place and a hash. Both must be constant and cheap to ask for. */
+    /** An element of a trie. Its key and hashes must be constant and cheap to obtain. */
     public non-sealed interface Leaf extends Node {
-        /** Returns the place in the trie. Leaves with equal keys replace each other. */
+        /** Returns the position in the trie. Leaves with equal keys replace each other. */
         Hash key();
 
-        /** Returns the hash of what the leaf says. A {@link Proof} shows it. */
+        /** Returns the content hash, which a {@link Proof} attests. */
         Hash content();
 
-        /** Returns {@link Hasher#leaf} of the key and the content. Leaves with equal hashes count as the same leaf. */
+        /** Returns {@link Hasher#leaf} of the key and the content. Leaves with equal hashes are considered equal. */
         Hash hash();
     }
 
-    /** Returns the trie without leaves. */
-    @SuppressWarnings("unchecked") // the empty trie holds no leaf, so it is a trie of any kind of leaf
+    /** Returns the empty trie. */
+    @SuppressWarnings("unchecked") // the empty trie has no leaves, so it is valid for any leaf type
     public static <L extends Leaf> Trie<L> empty() {
         return (Trie<L>) EMPTY;
     }
@@ -59,8 +59,8 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
     }
 
     /**
-     * Returns the hash of everything in this trie, or {@link Hash#ZERO} if it is empty. Every node computes its hash
-     * when it is first needed, and remembers it. So what changes before that is never hashed. For any thread.
+     * Returns the hash of the trie, or {@link Hash#ZERO} if it is empty. Node hashes are computed lazily and cached, so
+     * nodes that are replaced first are never hashed. Thread-safe, given one hasher per thread.
      */
     public Hash hash(Hasher hasher) {
         return hash(top, hasher);
@@ -82,10 +82,10 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
     }
 
     /**
-     * Returns this trie with many leaves added and many removed at once. Each changed node is made once, however many
-     * changes are below it. Any order will do, and sorted by key is fastest.
+     * Returns this trie with a batch of changes applied. Each affected node is rebuilt once. The changes may be in any
+     * order; key order is fastest.
      *
-     * @throws IllegalArgumentException if two of the changes have the same key
+     * @throws IllegalArgumentException if two changes have the same key
      */
     public Trie<L> update(List<? extends L> puts, List<Hash> removes) {
         if (puts.isEmpty() && removes.isEmpty()) {
@@ -115,7 +115,7 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
     }
 
     /**
-     * Hands over, in key order, the leaves whose keys start with the top {@code depth} bits of {@code path}.
+     * Visits, in key order, the leaves whose keys start with the top {@code depth} bits of {@code path}.
      *
      * @param depth 0 to {@value #DEPTH_MAX}
      * @throws IllegalArgumentException if the depth is out of range
@@ -124,43 +124,37 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
         walk(at(depth, path), action);
     }
 
-    /** Hands over every leaf in key order. */
+    /** Visits every leaf in key order. */
     @Override
     public void forEach(Consumer<? super L> action) {
         walk(top, action);
     }
 
     /**
-     * Hands over, in key order, the leaves of another trie that this one lacks or holds differently. It skips subtrees
-     * that are shared, or known to have the same hash.
+     * Visits, in key order, the leaves of another trie that are missing or different in this one. Skips subtrees that
+     * are shared, or whose cached hashes are equal.
      */
     public void forEachMissing(Trie<L> other, Consumer<? super L> action) {
         missing(top, other.top, 0, action);
     }
 
-    /** Returns the leaves in key order. It finds each one when it is asked for. */
+    /** Returns a lazy iterator over the leaves in key order. */
     @Override
     public Iterator<L> iterator() {
         return new Walk<>(this, top);
     }
 
-    /**
-     * Proves what is at a key, or that nothing is. The proof can be checked with {@link Hasher#root} of this trie and
-     * the watermark.
-     */
+    /** Proves inclusion or absence of a key, against {@link Hasher#root} of this trie and the watermark. */
     public Proof prove(Hash key, long watermark, Hasher hasher) {
         return Proof.write(top, key, watermark, hasher);
     }
 
-    /**
-     * Proves the same for a key in the half that all groups share. The proof can be checked with
-     * {@link Hasher#swarmRoot} of this half.
-     */
+    /** Proves inclusion or absence of a key in the half that all groups share, against {@link Hasher#swarmRoot}. */
     public Proof proveInSwarm(Hash key, Hasher hasher) {
         return Proof.writeInSwarm(left(top, 0), key, hasher);
     }
 
-    /** Returns whether both tries hold equal leaves. */
+    /** Returns whether both tries contain equal leaves. */
     @Override
     public boolean equals(@Nullable Object object) {
         return this == object || (object instanceof Trie<?> other && same(top, other.top));
@@ -183,15 +177,15 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
         return node == null ? Hash.ZERO : ((Leaf) node).hash();
     }
 
-    /** Returns whether two subtrees hold the same. It compares hashes if both are known, and leaves otherwise. */
+    /** Returns whether two subtrees are equal. Compares cached hashes if both have one, and leaves otherwise. */
     @SuppressWarnings("ReferenceEquality") // shared subtrees are the common case
     static boolean same(@Nullable Node one, @Nullable Node two) {
         if (one == two) {
             return true;
         }
         if (one instanceof Branch mine && two instanceof Branch theirs) {
-            Hash known = mine.known();
-            Hash other = theirs.known();
+            Hash known = mine.cachedHash();
+            Hash other = theirs.cachedHash();
             if (known != null && other != null) {
                 return known.equals(other);
             }
@@ -211,9 +205,7 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
         return node == null ? 0 : 1;
     }
 
-    /**
-     * Returns the half of a subtree at {@code depth} where the next bit is 0. A lone leaf stays whole on its own side.
-     */
+    /** Returns the 0 side of a subtree at {@code depth}. A lone leaf is returned on the side that its key selects. */
     static @Nullable Node left(@Nullable Node node, int depth) {
         if (node instanceof Branch branch) {
             return branch.left();
@@ -221,7 +213,7 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
         return node == null || ((Leaf) node).key().bit(depth) ? null : node;
     }
 
-    /** Returns the half of a subtree at {@code depth} where the next bit is 1. */
+    /** Returns the 1 side of a subtree at {@code depth}. */
     static @Nullable Node right(@Nullable Node node, int depth) {
         if (node instanceof Branch branch) {
             return branch.right();
@@ -229,7 +221,7 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
         return node != null && ((Leaf) node).key().bit(depth) ? node : null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // a batch without an effect returns the very same node
+    @SuppressWarnings("ReferenceEquality") // a no-op batch returns the same node
     private Trie<L> with(@Nullable Node changed) {
         if (changed == top) {
             return this;
@@ -273,7 +265,7 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
 
     @SuppressWarnings("ReferenceEquality") // shared subtrees are the common case
     private void missing(@Nullable Node mine, @Nullable Node theirs, int depth, Consumer<? super L> action) {
-        if (mine == theirs || knownAlike(mine, theirs)) {
+        if (mine == theirs || knownEqual(mine, theirs)) {
             return;
         }
         if (theirs instanceof Branch branch) {
@@ -287,12 +279,12 @@ public final class Trie<L extends Trie.Leaf> implements Iterable<L> {
         }
     }
 
-    private static boolean knownAlike(@Nullable Node mine, @Nullable Node theirs) {
+    private static boolean knownEqual(@Nullable Node mine, @Nullable Node theirs) {
         if (!(mine instanceof Branch one) || !(theirs instanceof Branch two)) {
             return false;
         }
-        Hash known = one.known();
-        return known != null && known.equals(two.known());
+        Hash known = one.cachedHash();
+        return known != null && known.equals(two.cachedHash());
     }
 
     @SuppressWarnings("unchecked") // only leaves of type L are ever put into a Trie<L>

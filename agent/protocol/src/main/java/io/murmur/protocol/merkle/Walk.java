@@ -9,12 +9,12 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Walks through the leaves of a trie in key order. */
+/** Iterates over the leaves of a trie in key order. */
 final class Walk<L extends Leaf> implements Iterator<L> {
 
     private final Trie<L> trie;
 
-    /** The subtrees still to be visited, the next one last. */
+    /** The stack of subtrees still to visit. */
     private final List<Node> pending = new ArrayList<>();
 
     Walk(Trie<L> trie, @Nullable Node top) {

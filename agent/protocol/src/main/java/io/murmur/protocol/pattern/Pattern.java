@@ -1,14 +1,14 @@
 package io.murmur.protocol.pattern;
 
 /**
- * Something that the agents of a swarm do together.
+ * A collective behaviour observed in the swarm.
  *
- * @param subject what it is about: the name of the agents' keys, or empty if it is about no key
- * @param agents how many agents take part
- * @param example one of them, by its id
+ * @param subject the key name concerned, or empty if the pattern is not about a key
+ * @param agents the number of agents involved
+ * @param example the id of one of them
  */
 public record Pattern(PatternKind kind, String subject, int agents, long example) {
-    /** Returns whether this is the same pattern, though others may take part in it by now. */
+    /** Returns whether this is the same pattern as another, possibly with different participants. */
     public boolean continues(Pattern other) {
         return kind == other.kind && subject.equals(other.subject);
     }

@@ -1,18 +1,18 @@
 package io.murmur.protocol.pattern;
 
-/** What the agents of a swarm can be seen to do together. */
+/** The kinds of pattern that are detected. */
 public enum PatternKind {
-    /** The same agents write at the same moments, again and again. */
+    /** The same agents repeatedly write at the same time. */
     LOCKSTEP("lockstep"),
-    /** Members die one after the other, in several waves. */
+    /** Members fail in several successive waves. */
     CASCADE("cascade"),
-    /** Agents that gave different answers under one name came to give the same. */
+    /** Agents that published different values under one name now publish the same. */
     CONVERGENCE("convergence"),
-    /** Agents that agreed under one name now hold two different answers. */
+    /** Agents that agreed under one name are now divided between two values. */
     SPLIT("split"),
-    /** The numbers of one agent are far from those of all others. */
+    /** One agent's numeric values are far from all others. */
     ANOMALY("anomaly"),
-    /** Most agents changed to the same answer within seconds. */
+    /** Most agents switched to the same value within seconds. */
     HERDING("herding");
 
     private final String word;
@@ -21,7 +21,7 @@ public enum PatternKind {
         this.word = word;
     }
 
-    /** Returns the name in the API, in scenarios and in telemetry. */
+    /** Returns the name used in the API, scenarios and telemetry. */
     public String word() {
         return word;
     }

@@ -11,74 +11,78 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the events of one agent for patterns of the whole swarm. It looks once a second at most, and only when there is an
- * event, so it needs no timer. An agent that hears nothing of interest keeps nothing here.
+ * Detects swarm-wide patterns in one agent's event stream. Detection runs on incoming events, at most once per second,
+ * so it needs no timer. Detectors are allocated only when there is relevant input.
  */
 public final class SwarmPatterns {
-    /** A pattern that is not seen any more ends after this time. So one that comes and goes is told once. */
-    static final long HELD_MILLIS = 60_000;
+    /** A pattern ends after it has not been seen for this long, so that a flapping pattern is reported once. */
+    static final long HOLD_MILLIS = 60_000;
 
-    static final long LOOK_MILLIS = 1_000;
+    static final long CHECK_MILLIS = 1_000;
 
     private final IntSupplier live;
     private final Listener listener;
     private final List<Seen> seen = new ArrayList<>();
-    private final FailureCascade failures = new FailureCascade();
-    private @Nullable SharedMoments moments;
+    private final CascadeDetector failures = new CascadeDetector();
+    private @Nullable LockstepDetector lockstep;
     private @Nullable Topics topics;
-    private long lookedMillis;
+    private long checkedMillis;
 
-    /** Is told when a pattern begins and when it ends. */
+    /** Receives the start and end of each pattern. */
     public interface Listener {
-        /** A pattern began. */
+        /** Called when a pattern is first detected. */
         void began(Pattern pattern);
 
-        /** A pattern that had begun has not been seen for a while. */
+        /** Called when an active pattern has not been seen for a while. */
         void ended(Pattern pattern);
     }
 
-    /** A pattern that has begun, and when it was last seen. */
+    /** An active pattern, and when it was last seen. */
     private record Seen(Pattern pattern, long lastMillis) {}
 
-    /** @param live returns how many live members the agent knows, itself included */
+    /**
+     * Creates a detector.
+     *
+     * @param live supplies the number of live members, including this agent
+     */
     public SwarmPatterns(IntSupplier live, Listener listener) {
         this.live = live;
         this.listener = listener;
     }
 
     /**
-     * Takes an event of the agent.
+     * Handles one of the agent's events.
      *
-     * @param nowMillis the time, which never goes back
+     * @param nowMillis monotonic time
      */
     public void observe(long nowMillis, Event event) {
         switch (event) {
             case Event.EntryApplied applied ->
-                written(nowMillis, applied.entry(), applied.delayNanos() < SharedMoments.ARRIVAL_NANOS);
+                written(nowMillis, applied.entry(), applied.delayNanos() < LockstepDetector.ARRIVAL_NANOS);
             case Event.EntryWritten written -> written(nowMillis, written.entry(), true);
             case Event.MemberChanged changed -> changed(nowMillis, changed.member());
             default -> {}
         }
-        if (nowMillis - lookedMillis >= LOOK_MILLIS) {
-            lookedMillis = nowMillis;
-            look(nowMillis);
+        if (nowMillis - checkedMillis >= CHECK_MILLIS) {
+            checkedMillis = nowMillis;
+            detect(nowMillis);
         }
     }
 
-    /** Returns the patterns that have begun and not ended. */
+    /** Returns the active patterns. */
     public List<Pattern> current() {
         return seen.stream().map(Seen::pattern).toList();
     }
 
-    /** @param fresh whether it was written a moment ago, and not before this agent joined or was cut off */
+    /** @param fresh whether the write is recent, as opposed to one caught up on after a join or partition */
     private void written(long nowMillis, Entry entry, boolean fresh) {
         OwnedName name = entry.isOwned() ? OwnedName.read(entry.keyBytes()) : null;
         if (name != null && name.isReserved()) {
-            return; // agents write these by themselves, at moments of their own
+            return; // internal entries are written on the agents' own schedule
         }
         if (fresh) {
-            moments = moments == null ? new SharedMoments() : moments;
-            moments.wrote(nowMillis, entry);
+            lockstep = lockstep == null ? new LockstepDetector() : lockstep;
+            lockstep.wrote(nowMillis, entry);
         }
         if (name != null && name.writers().size() == 1) {
             topics = topics == null ? new Topics() : topics;
@@ -89,23 +93,23 @@ public final class SwarmPatterns {
     private void changed(long nowMillis, Member member) {
         failures.changed(nowMillis, member);
         if (topics != null && !member.status().live()) {
-            topics.gone(member.id());
+            topics.remove(member.id());
         }
     }
 
-    private void look(long nowMillis) {
+    private void detect(long nowMillis) {
         List<Pattern> found = new ArrayList<>();
-        failures.look(nowMillis, live.getAsInt(), found::add);
-        if (moments != null) {
-            moments.look(nowMillis, found::add);
+        failures.detect(nowMillis, live.getAsInt(), found::add);
+        if (lockstep != null) {
+            lockstep.detect(nowMillis, found::add);
         }
         if (topics != null) {
-            topics.look(nowMillis, found::add);
+            topics.detect(nowMillis, found::add);
         }
         found.forEach(pattern -> see(nowMillis, pattern));
         for (Iterator<Seen> each = seen.iterator(); each.hasNext(); ) {
             Seen last = each.next();
-            if (nowMillis - last.lastMillis >= HELD_MILLIS) {
+            if (nowMillis - last.lastMillis >= HOLD_MILLIS) {
                 each.remove();
                 listener.ended(last.pattern);
             }

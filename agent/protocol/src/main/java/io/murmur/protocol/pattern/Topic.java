@@ -9,83 +9,83 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The opinions of agents on one topic. The thresholds are such that agents whose opinions change at random, each by itself, show
- * no pattern.
+ * The values that agents publish under one name. The thresholds are chosen so that agents that change their values
+ * independently and at random trigger no pattern.
  */
 final class Topic {
-    private static final int OPINIONS_LEAST = 20;
-    private static final int OPINIONS_MAX = 1_024;
-    /** A herd moves within so many looks. What stays the same for as long is there to stay. */
-    private static final int MOVE_LOOKS = 12;
+    private static final int AGENTS_MIN = 20;
+    private static final int AGENTS_MAX = 1_024;
+    /** Herding completes within this many checks. A value that is unchanged for as long counts as stable. */
+    private static final int MOVE_CHECKS = 12;
 
-    private static final long MOVE_MILLIS = MOVE_LOOKS * SwarmPatterns.LOOK_MILLIS;
-    /** A herd has arrived if it is there at so many looks. */
-    private static final int ARRIVED_LOOKS = 3;
+    private static final long MOVE_MILLIS = MOVE_CHECKS * SwarmPatterns.CHECK_MILLIS;
+    /** The number of checks in which the new majority must be present. */
+    private static final int ARRIVED_CHECKS = 3;
 
     private static final double MOST = 0.9;
     private static final double HALF = 0.6;
-    private static final double CAMP = 0.25;
+    private static final double MINORITY = 0.25;
     private static final double FEW = 0.2;
 
-    private final Map<Long, Opinion> opinions = new LinkedHashMap<>();
-    private final Outliers outliers = new Outliers();
-    /** What the last looks saw. */
-    private final Deque<Camps> looks = new ArrayDeque<>();
-    /** Whether most agents had one opinion when it was last clear whether they do. */
+    private final Map<Long, Sample> samples = new LinkedHashMap<>();
+    private final OutlierDetector outliers = new OutlierDetector();
+    /** The value counts of the most recent checks. */
+    private final Deque<ValueCounts> history = new ArrayDeque<>();
+    /** Whether a large majority agreed at the last conclusive check. */
     private boolean agreed;
 
     private boolean differed;
     private long changedMillis;
-    private boolean said;
+    private boolean updated;
     /** Null unless the agents are split. */
     private @Nullable Pattern split;
 
     /**
-     * What an agent says.
+     * An agent's current value.
      *
-     * @param value a hash of it
+     * @param value its hash
      */
-    record Opinion(int value, long sinceMillis) {}
+    record Sample(int value, long sinceMillis) {}
 
-    void says(long nowMillis, long agent, byte[] value) {
+    void update(long nowMillis, long agent, byte[] value) {
         int hash = Arrays.hashCode(value);
-        Opinion last = opinions.get(agent);
-        if (last == null && opinions.size() == OPINIONS_MAX) {
+        Sample last = samples.get(agent);
+        if (last == null && samples.size() == AGENTS_MAX) {
             return;
         }
         if (last == null || last.value != hash) {
-            opinions.put(agent, new Opinion(hash, nowMillis));
+            samples.put(agent, new Sample(hash, nowMillis));
             changedMillis = nowMillis;
         }
-        outliers.says(agent, value);
-        said = true;
+        outliers.update(agent, value);
+        updated = true;
     }
 
-    void gone(long agent) {
-        opinions.remove(agent);
-        outliers.gone(agent);
+    void remove(long agent) {
+        samples.remove(agent);
+        outliers.remove(agent);
     }
 
-    void look(long nowMillis, String subject, Consumer<Pattern> found) {
-        if (opinions.size() < OPINIONS_LEAST) {
+    void detect(long nowMillis, String subject, Consumer<Pattern> found) {
+        if (samples.size() < AGENTS_MIN) {
             return;
         }
-        if (said) {
-            outliers.judge();
-            said = false;
+        if (updated) {
+            outliers.evaluate();
+            updated = false;
         }
         if (outliers.farthest() != 0) {
             found.accept(new Pattern(PatternKind.ANOMALY, subject, 1, outliers.farthest()));
         }
         if (nowMillis - changedMillis <= 2 * MOVE_MILLIS) {
-            Camps camps = Camps.of(opinions.values());
+            ValueCounts counts = ValueCounts.of(samples.values());
             split = null;
-            if (herds(camps)) {
+            if (herds(counts)) {
                 agreed = true;
-                differed = false; // this is how they came to agree
-                found.accept(pattern(PatternKind.HERDING, subject, camps.first()));
+                differed = false; // herding explains the agreement, so it is not also reported as convergence
+                found.accept(pattern(PatternKind.HERDING, subject, counts.first()));
             } else {
-                compare(nowMillis, subject, camps, found);
+                compare(nowMillis, subject, counts, found);
             }
         }
         if (split != null) {
@@ -93,58 +93,58 @@ final class Topic {
         }
     }
 
-    /** Returns whether most agents have moved to one opinion that few had a moment ago. */
-    private boolean herds(Camps camps) {
-        looks.addLast(camps);
-        if (looks.size() > MOVE_LOOKS) {
-            looks.removeFirst();
+    /** Returns whether most agents have moved to a value that few had shortly before. */
+    private boolean herds(ValueCounts counts) {
+        history.addLast(counts);
+        if (history.size() > MOVE_CHECKS) {
+            history.removeFirst();
         }
-        int value = camps.first().value();
-        boolean arrived = looks.stream()
-                        .filter(look -> look.lead() >= MOST && look.first().value() == value)
+        int value = counts.first().value();
+        boolean arrived = history.stream()
+                        .filter(past -> past.lead() >= MOST && past.first().value() == value)
                         .count()
-                >= ARRIVED_LOOKS;
-        return arrived && looks.stream().anyMatch(look -> look.atMost(FEW, value));
+                >= ARRIVED_CHECKS;
+        return arrived && history.stream().anyMatch(past -> past.atMost(FEW, value));
     }
 
-    /** Looks whether agents that differed agree now, or the other way round, and stay so. */
-    private void compare(long nowMillis, String subject, Camps camps, Consumer<Pattern> found) {
-        boolean stays = moved(nowMillis) <= (1 - MOST) * camps.all();
-        if (camps.lead() >= MOST) {
-            if (stays && differed) {
-                found.accept(pattern(PatternKind.CONVERGENCE, subject, camps.first()));
+    /** Detects a stable change from disagreement to agreement, or from agreement to a split. */
+    private void compare(long nowMillis, String subject, ValueCounts counts, Consumer<Pattern> found) {
+        boolean stable = moved(nowMillis) <= (1 - MOST) * counts.all();
+        if (counts.lead() >= MOST) {
+            if (stable && differed) {
+                found.accept(pattern(PatternKind.CONVERGENCE, subject, counts.first()));
             }
-            agreed |= stays;
-            differed &= !stays;
-        } else if (areTwo(camps)) {
-            if (stays && agreed) {
-                split = pattern(PatternKind.SPLIT, subject, camps.second());
+            agreed |= stable;
+            differed &= !stable;
+        } else if (isTwoWay(counts)) {
+            if (stable && agreed) {
+                split = pattern(PatternKind.SPLIT, subject, counts.second());
             }
-            differed |= stays && !agreed;
-        } else if (camps.lead() <= HALF) {
+            differed |= stable && !agreed;
+        } else if (counts.lead() <= HALF) {
             differed = true;
             agreed = false;
         }
     }
 
-    private static boolean areTwo(Camps camps) {
-        int second = camps.second().agents();
-        return second >= CAMP * camps.all() && camps.first().agents() + second >= MOST * camps.all();
+    private static boolean isTwoWay(ValueCounts counts) {
+        int second = counts.second().agents();
+        return second >= MINORITY * counts.all() && counts.first().agents() + second >= MOST * counts.all();
     }
 
     private int moved(long nowMillis) {
         int moved = 0;
-        for (Opinion opinion : opinions.values()) {
-            moved += nowMillis - opinion.sinceMillis < MOVE_MILLIS ? 1 : 0;
+        for (Sample sample : samples.values()) {
+            moved += nowMillis - sample.sinceMillis < MOVE_MILLIS ? 1 : 0;
         }
         return moved;
     }
 
-    private Pattern pattern(PatternKind kind, String subject, Camps.Camp camp) {
+    private Pattern pattern(PatternKind kind, String subject, ValueCounts.Count count) {
         long example = 0;
-        for (Map.Entry<Long, Opinion> each : opinions.entrySet()) {
-            example = each.getValue().value == camp.value() ? each.getKey() : example;
+        for (Map.Entry<Long, Sample> each : samples.entrySet()) {
+            example = each.getValue().value == count.value() ? each.getKey() : example;
         }
-        return new Pattern(kind, subject, camp.agents(), example);
+        return new Pattern(kind, subject, count.agents(), example);
     }
 }

@@ -7,15 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * What agents say under one name each, such as their load or the version they run. A name under which at least ten agents have
- * a key of their own is a topic, and their values are opinions on it.
- */
+/** Groups single-owner keys by name, such as each agent's load or software version. Each name is a {@link Topic}. */
 final class Topics {
-    /** The names that are watched: those written last. */
+    /** The number of names tracked. The least recently written is evicted. */
     private static final int NAMES_MAX = 64;
 
-    /** In the order in which they were last written. */
+    /** Ordered by last write. */
     private final Map<String, Topic> topics = new LinkedHashMap<>();
 
     void wrote(long nowMillis, OwnedName name, Entry entry) {
@@ -27,18 +24,18 @@ final class Topics {
             topics.remove(topics.keySet().iterator().next());
         }
         if (entry.isTombstone()) {
-            topic.gone(entry.owner());
+            topic.remove(entry.owner());
         } else {
-            topic.says(nowMillis, entry.owner(), entry.value());
+            topic.update(nowMillis, entry.owner(), entry.value());
         }
     }
 
-    /** Forgets the opinions of an agent that is gone. */
-    void gone(long agent) {
-        topics.values().forEach(topic -> topic.gone(agent));
+    /** Removes the values of an agent that failed or left. */
+    void remove(long agent) {
+        topics.values().forEach(topic -> topic.remove(agent));
     }
 
-    void look(long nowMillis, Consumer<Pattern> found) {
-        topics.forEach((subject, topic) -> topic.look(nowMillis, subject, found));
+    void detect(long nowMillis, Consumer<Pattern> found) {
+        topics.forEach((subject, topic) -> topic.detect(nowMillis, subject, found));
     }
 }

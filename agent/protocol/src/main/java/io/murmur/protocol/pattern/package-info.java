@@ -1,9 +1,8 @@
 /**
- * What the agents of a swarm do together, found from what one of them hears anyway.
+ * Passive detection of swarm-wide patterns, such as lockstep writes and failure cascades.
  *
- * <p>A host gives the events of its agent to {@link io.murmur.protocol.pattern.SwarmPatterns}, with the time. Nothing here
- * sends anything, and no decision of the protocol depends on it. Each kind of pattern has a class of its own, which keeps a
- * bounded memory of what it needs.
+ * <p>The host feeds its agent's events to {@link io.murmur.protocol.pattern.SwarmPatterns}. Nothing here sends a
+ * message, and no protocol decision depends on it. Every detector uses bounded memory.
  */
 @NullMarked
 package io.murmur.protocol.pattern;

@@ -1,8 +1,7 @@
 package io.murmur.protocol.roster;
 
 /**
- * The address of an agent: IPv6, or IPv4 in its mapped form {@code ::ffff:a.b.c.d}, and a UDP port. Only the host that
- * sends interprets it.
+ * An agent's IP address and UDP port. IPv4 uses the mapped form {@code ::ffff:a.b.c.d}. Only the host interprets it.
  *
  * @param high the upper 64 bits of the address
  * @param low the lower 64 bits of the address
@@ -18,7 +17,7 @@ public record Address(long high, long low, int port) implements Comparable<Addre
         }
     }
 
-    /** Orders addresses by their bytes, then by port. So neighbours in a network are neighbours in this order. */
+    /** Orders by address, then by port, so that agents in the same subnet are adjacent. */
     @Override
     public int compareTo(Address other) {
         int byHigh = Long.compareUnsigned(high, other.high);

@@ -6,20 +6,20 @@ import io.murmur.protocol.random.SplitMix64;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A claim about one agent: its address, and whether it runs.
+ * A claim about one agent: its address and status at an incarnation.
  *
  * @param id the agent's 64-bit identifier
  * @param address where it receives datagrams
  * @param incarnation at least 0; only the agent itself raises it, to refute a claim or after a restart
  * @param status the claimed status of this incarnation
- * @param name for humans; at most {@value #NAME_BYTES_MAX} bytes of UTF-8
- * @param zone the zone that the agent names for itself
+ * @param name human-readable; at most {@value #NAME_BYTES_MAX} bytes of UTF-8
+ * @param zone the agent's configured zone
  */
 public record Member(long id, Address address, long incarnation, Status status, String name, Zone zone) {
-    /** The longest name, in bytes of UTF-8. */
+    /** The maximum length of a name, in bytes of UTF-8. */
     public static final int NAME_BYTES_MAX = 64;
 
-    /** Half of all incarnations. */
+    /** Half of the incarnation space. */
     private static final long HALF = 1L << 62;
 
     public Member {
@@ -27,18 +27,17 @@ public record Member(long id, Address address, long incarnation, Status status, 
             throw new IllegalArgumentException("incarnation " + incarnation + " is negative");
         }
         if (name.length() > NAME_BYTES_MAX / 3 && utf8Bytes(name) > NAME_BYTES_MAX) {
-            throw new IllegalArgumentException("a name of more than " + NAME_BYTES_MAX + " bytes: " + name);
+            throw new IllegalArgumentException("name is longer than " + NAME_BYTES_MAX + " bytes: " + name);
         }
     }
 
-    /** A member without a zone. */
+    /** Creates a member without a zone. */
     public Member(long id, Address address, long incarnation, Status status, String name) {
         this(id, address, incarnation, status, name, Zone.NONE);
     }
 
     /**
-     * Returns whether this claim wins over {@code other} about the same agent. The later incarnation wins, then the
-     * graver status.
+     * Returns whether this claim overrides another about the same agent: by incarnation, then by severity of status.
      */
     public boolean overrides(Member other) {
         return incarnation != other.incarnation
@@ -47,16 +46,15 @@ public record Member(long id, Address address, long incarnation, Status status, 
     }
 
     /**
-     * Returns whether one incarnation is later than another. They follow each other in a circle, and of two the later is
-     * the one that the other reaches sooner. So a member can outdo any claim, also a false one at the highest
-     * incarnation.
+     * Compares incarnations by serial number arithmetic modulo 2^63. There is no highest incarnation, so a member can
+     * refute any claim, even a forged one at {@code Long.MAX_VALUE}.
      */
     public static boolean isLater(long one, long other) {
         long steps = (one - other) & Long.MAX_VALUE;
         return steps != 0 && steps <= HALF;
     }
 
-    /** Returns the incarnation that follows another. */
+    /** Returns the next incarnation, wrapping around. */
     public static long following(long incarnation) {
         return (incarnation + 1) & Long.MAX_VALUE;
     }
@@ -75,14 +73,14 @@ public record Member(long id, Address address, long incarnation, Status status, 
     }
 
     /**
-     * Returns 64 bits that stand for this claim in a roster's digest, or 0 for a member that is gone. Suspicion does
-     * not change them: it is short, it is told anyway, and it must not make whole rosters differ.
+     * Returns this claim's contribution to the roster digest; 0 unless the member is live. Suspicion does not affect
+     * it: it is brief, is gossiped anyway, and must not trigger roster synchronisation.
      */
     long fingerprint() {
         return status.live() ? mix(id ^ SplitMix64.next(incarnation)) : 0;
     }
 
-    /** Returns 64 bits that stand for this claim and no other. */
+    /** Returns a 64-bit hash of every field of this claim. */
     public long mark() {
         return mix(mix(id ^ mix(4 * incarnation + status.code()))
                 + 31L * address.hashCode()

@@ -7,12 +7,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that one agent believes about the members of its group, including itself. It is an immutable list, sorted
- * by id and cut into blocks, so that a change copies only one block and the list of blocks. Members that died or left
- * stay until they are forgotten, since they may return after a partition.
+ * One agent's membership list for its group, including itself. Immutable, sorted by id and split into blocks, so that
+ * an update copies one block and the block index. Members that died or left stay until they are forgotten, because they
+ * may return after a partition.
  *
- * <p>The digest is the sum of the fingerprints of the live members. So equal rosters have equal digests, and a change
- * updates the digest in constant time.
+ * <p>The digest is the sum of the live members' fingerprints, so equal rosters have equal digests, and an update
+ * adjusts it in constant time.
  */
 public final class Roster {
     private static final int BLOCK_MAX = 256;
@@ -21,8 +21,8 @@ public final class Roster {
 
     private final Member[][] blocks;
     /**
-     * The ids of the members in each block, if there are several. A search reads them and not the members, which are all over
-     * the memory. Where there is one block, every change would copy more than they save.
+     * The member ids of each block, so that a search avoids a cache miss per member. Empty if there is only one block,
+     * where copying them on every update would cost more than it saves.
      */
     private final long[][] ids;
 
@@ -44,7 +44,7 @@ public final class Roster {
         return EMPTY;
     }
 
-    /** Returns a roster of these members. Their ids must differ. */
+    /** Returns a roster of these members, whose ids must be distinct. */
     public static Roster of(List<Member> members) {
         Member[] sorted = members.toArray(new Member[0]);
         Arrays.sort(sorted, (a, b) -> Long.compareUnsigned(a.id(), b.id()));
@@ -55,15 +55,15 @@ public final class Roster {
         Totals totals = Totals.NONE;
         for (int i = 0; i < sorted.length; i++) {
             if (i > 0 && sorted[i].id() == sorted[i - 1].id()) {
-                throw new IllegalArgumentException("two members have the id " + Long.toHexString(sorted[i].id()));
+                throw new IllegalArgumentException("duplicate member id " + Long.toHexString(sorted[i].id()));
             }
             totals = totals.plus(sorted[i]);
         }
         return new Roster(blocks, ids(blocks, new Member[0][], NO_IDS), totals);
     }
 
-    /** Returns the ids in each of several blocks. Those of a block that was there before are taken from there. */
-    @SuppressWarnings("ReferenceEquality") // the very same block has the same ids
+    /** Returns the id arrays of the blocks, reusing those of unchanged blocks. */
+    @SuppressWarnings("ReferenceEquality") // an identical block has identical ids
     private static long[][] ids(Member[][] blocks, Member[][] before, long[][] idsBefore) {
         if (blocks.length < 2) {
             return NO_IDS;
@@ -86,10 +86,7 @@ public final class Roster {
         return ids.length == 0 ? blocks[block][index].id() : ids[block][index];
     }
 
-    /**
-     * Returns 64 bits that stand for the first member of each block. Together with the members they determine every
-     * place.
-     */
+    /** Hashes the first id of each block. Together with the members, that determines every member's slot. */
     private static long layout(Member[][] blocks) {
         long layout = 0;
         for (Member[] block : blocks) {
@@ -108,7 +105,7 @@ public final class Roster {
         return totals.live();
     }
 
-    /** Returns the number of dead members, without those that left. */
+    /** Returns the number of dead members, excluding those that left. */
     public int dead() {
         return totals.dead();
     }
@@ -119,8 +116,8 @@ public final class Roster {
     }
 
     /**
-     * Returns 64 bits that stand for all claims and their places. Rosters with the same mark can replace each other. An
-     * attacker could make two that collide.
+     * Returns a 64-bit hash of all claims and their slots. Rosters with equal hashes are interchangeable. Not
+     * collision-resistant against an attacker.
      */
     public long mark() {
         return totals.claims() ^ layout;
@@ -136,8 +133,8 @@ public final class Roster {
     }
 
     /**
-     * Returns the member at a random place, or null if the place is vacant. Drawing until there is one is uniform over
-     * all members. One draw of 64 random bits is enough for one attempt.
+     * Returns the member in a random slot, or null if the slot is vacant. Retrying until a member is found is uniform
+     * over all members. Each attempt uses 64 random bits.
      */
     public @Nullable Member draw(long randomBits) {
         if (size() == 0) {
@@ -150,21 +147,21 @@ public final class Roster {
         return index < chosen.length ? chosen[index] : null;
     }
 
-    /** Returns the member at a place in 0..{@link #places()}-1, or null if the place is vacant. */
-    public @Nullable Member at(int place) {
-        Member[] block = blocks[place / BLOCK_MAX];
-        int index = place % BLOCK_MAX;
+    /** Returns the member in a slot, 0 to {@link #places()} - 1, or null if the slot is vacant. */
+    public @Nullable Member at(int slot) {
+        Member[] block = blocks[slot / BLOCK_MAX];
+        int index = slot % BLOCK_MAX;
         return index < block.length ? block[index] : null;
     }
 
-    /** Returns the place of the member with that id, or -1. */
+    /** Returns the slot of the member with this id, or -1. */
     public int placeOf(long id) {
         int block = blockOf(id);
         int index = block < 0 ? -1 : indexIn(block, id);
         return index < 0 ? -1 : block * BLOCK_MAX + index;
     }
 
-    /** Returns the number of places, including vacant ones. */
+    /** Returns the number of slots, including vacant ones. */
     public int places() {
         return blocks.length == 1 ? blocks[0].length : blocks.length * BLOCK_MAX;
     }
@@ -177,11 +174,11 @@ public final class Roster {
         }
     }
 
-    /** Returns whether the condition holds for any member. */
-    public boolean any(Predicate<? super Member> such) {
+    /** Returns whether any member matches. */
+    public boolean any(Predicate<? super Member> predicate) {
         for (Member[] block : blocks) {
             for (Member member : block) {
-                if (such.test(member)) {
+                if (predicate.test(member)) {
                     return true;
                 }
             }
@@ -189,7 +186,7 @@ public final class Roster {
         return false;
     }
 
-    /** Returns this roster with {@code member} in place of the claim about the same id. */
+    /** Returns this roster with {@code member} added, or replacing the claim with the same id. */
     public Roster with(Member member) {
         if (size() == 0) {
             return of(List.of(member));
@@ -226,8 +223,8 @@ public final class Roster {
     }
 
     /**
-     * Returns the blocks with one of them shrunk. A small one is joined with a neighbour, so that most places stay
-     * taken.
+     * Returns the blocks with one of them shrunk. A small block is merged with a neighbour, to keep most slots
+     * occupied.
      */
     private Member[][] shrunk(int block, Member[] rest) {
         if (rest.length == 0) {
@@ -319,23 +316,22 @@ public final class Roster {
     }
 
     /**
-     * Returns where a search begins. Ids are hashes, so they are spread evenly, and this is seldom far off. The search goes on in
-     * steps that double, so other ids cost at most twice a bisection.
+     * Returns the starting point for an interpolation search. Ids are hashes, so the guess is usually close. The search
+     * then gallops, so skewed ids cost at most twice a binary search.
      */
     private int expectedIndex(int block, long id) {
         return (int) Math.unsignedMultiplyHigh(ids.length == 0 ? id : id - ids[block][0], size());
     }
 
-    /** Returns an index if it is within the bounds, and else their middle. */
+    /** Returns the index if it is within the bounds, otherwise their midpoint. */
     private static int within(int index, int low, int high) {
         return index >= low && index <= high ? index : (low + high) >>> 1;
     }
 
     /**
-     * Returns the digest cut by the leading bits of the id. Two agents compare these sums to find where their rosters
-     * differ.
+     * Splits the digest into buckets by id prefix. Two agents compare these sums to locate roster differences.
      *
-     * @param bits the number of leading bits, 0..10; the result has 2^bits sums
+     * @param bits the prefix length, 0..10; the result has 2^bits sums
      */
     public Sums sums(int bits) {
         long[] sums = new long[1 << bits];
@@ -347,7 +343,7 @@ public final class Roster {
         return Sums.of(sums);
     }
 
-    /** Returns the bucket of an id if the roster is cut into 2^bits. */
+    /** Returns the bucket of an id among 2^bits buckets. */
     public static int bucket(long id, int bits) {
         return bits == 0 ? 0 : (int) (id >>> (64 - bits));
     }

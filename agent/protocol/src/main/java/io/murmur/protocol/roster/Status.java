@@ -1,13 +1,13 @@
 package io.murmur.protocol.roster;
 
-/** The status of a member. The order is the one in which claims of one incarnation override each other (SWIM §4.2). */
+/** The status of a member. Within one incarnation, a later constant overrides an earlier one (SWIM §4.2). */
 public enum Status {
     ALIVE(0),
     SUSPECT(1),
     DEAD(2),
     LEFT(3);
 
-    /** The highest code in datagrams. */
+    /** The highest wire code. */
     public static final int CODE_MAX = 3;
 
     private static final Status[] BY_CODE = values();
@@ -18,12 +18,12 @@ public enum Status {
         this.code = code;
     }
 
-    /** Returns the code of this status in datagrams, 0..{@value #CODE_MAX}. */
+    /** Returns the wire code, 0..{@value #CODE_MAX}. */
     public int code() {
         return code;
     }
 
-    /** Returns whether members of this status run, or may run. */
+    /** Returns whether the member is alive or suspect. */
     public boolean live() {
         return this == ALIVE || this == SUSPECT;
     }

@@ -2,9 +2,9 @@ package io.murmur.protocol.roster;
 
 import java.util.Arrays;
 
-/** A roster's digest, cut into 2^n sums by the leading bits of the members' ids. Immutable. */
+/** A roster digest split into 2^n checksums by the leading bits of the member ids. Immutable. */
 public final class Sums {
-    /** The most leading bits that fit a datagram: 128 sums of 8 bytes. */
+    /** The maximum prefix length that fits in a datagram: 128 sums of 8 bytes. */
     public static final int BITS_MAX = 7;
 
     private final long[] values;
@@ -13,15 +13,15 @@ public final class Sums {
         this.values = values;
     }
 
-    /** Returns sums that own the array. The caller must not use it any more. */
+    /** Wraps the array without copying it. The caller must not use it afterwards. */
     public static Sums of(long[] values) {
         if (Integer.bitCount(values.length) != 1) {
-            throw new IllegalArgumentException(values.length + " sums are not a power of two");
+            throw new IllegalArgumentException("the number of sums must be a power of two: " + values.length);
         }
         return new Sums(values);
     }
 
-    /** Returns how many leading bits of an id choose the sum. */
+    /** Returns the number of leading id bits that select a sum. */
     public int bits() {
         return Integer.numberOfTrailingZeros(values.length);
     }

@@ -1,13 +1,13 @@
 package io.murmur.protocol.roster;
 
 /**
- * The totals of a roster's members. They are sums, so a change of one member updates them in constant time.
+ * Aggregates over a roster's members. All are sums, so an update adjusts them in constant time.
  *
  * @param size the number of members
  * @param live the number of members that are alive or suspect
  * @param dead the number of dead members
  * @param digest the sum of the fingerprints
- * @param claims the sum of the marks
+ * @param claims the sum of {@link Member#mark} over all members
  */
 record Totals(int size, int live, int dead, long digest, long claims) {
     static final Totals NONE = new Totals(0, 0, 0, 0, 0);

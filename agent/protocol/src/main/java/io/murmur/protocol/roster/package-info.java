@@ -1,8 +1,8 @@
 /**
- * The members of a swarm as values. A {@link io.murmur.protocol.roster.Member} is a claim about one agent. A
- * {@link io.murmur.protocol.roster.Roster} is everything that one agent believes about the others. Both are immutable,
- * so a million simulated agents that agree share one roster. {@code membership} decides how beliefs change. This
- * package only tells which of two claims wins.
+ * Immutable members and membership lists. A {@link io.murmur.protocol.roster.Member} is a claim about one agent, and a
+ * {@link io.murmur.protocol.roster.Roster} is one agent's view of its group. A million simulated agents with the same
+ * view can share one roster. This package defines only which of two claims wins; {@code membership} decides when claims
+ * are made.
  */
 @NullMarked
 package io.murmur.protocol.roster;

@@ -9,22 +9,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key of a scope with its value, writer and version. It is the unit that is written, signed, sent, merged and
- * proved.
+ * A key with its scope, value, owner and version: the unit of writing, signing, replication and proof.
  *
- * <p>An entry <i>is</i> its encoded bytes ({@link EntryLayout}) with three hashes beside them, computed once: its place
- * ({@link #key}), its content ({@link #contentHash}), and both together ({@link #hash}). So sending it again copies an
- * array, and recognising it again compares two.
+ * <p>An entry is stored in its wire encoding ({@link EntryLayout}) with three precomputed hashes: its trie position
+ * ({@link #key}), its content ({@link #contentHash}), and the two combined ({@link #hash}). Forwarding it is an array
+ * copy, and recognising a duplicate is an array comparison.
  *
- * <p>The seal is the owner's signature of the content hash. It is opaque here and no part of any hash, so that two
- * honest signatures of one content make one entry.
+ * <p>The seal is the owner's signature of the content hash. It is opaque here and excluded from all hashes, so two
+ * valid signatures of the same content are the same entry.
  */
 public final class Entry implements Trie.Leaf {
 
-    /** The longest seal, in bytes. */
+    /** The maximum length of a seal, in bytes. */
     public static final int SEAL_BYTES_MAX = EntryLayout.SEAL_BYTES_MAX;
 
-    /** The longest encoding, in bytes. */
+    /** The maximum encoded length, in bytes. */
     public static final int BYTES_MAX =
             EntryLayout.HEADER_BYTES + Limits.KEY_BYTES_CEILING + Limits.VALUE_BYTES_CEILING + SEAL_BYTES_MAX;
 
@@ -33,12 +32,12 @@ public final class Entry implements Trie.Leaf {
     private final Hash key;
     private final Hash contentHash;
     private final Hash hash;
-    /** Null if the seal is among the bytes. */
-    private final @Nullable LateSeal late;
+    /** Null unless the seal is deferred. */
+    private final @Nullable LateSeal deferred;
 
-    private Entry(byte[] bytes, Hash key, Hash contentHash, Hash hash, @Nullable LateSeal late) {
+    private Entry(byte[] bytes, Hash key, Hash contentHash, Hash hash, @Nullable LateSeal deferred) {
         this.bytes = bytes;
-        this.late = late;
+        this.deferred = deferred;
         this.version = EntryLayout.version(bytes, 0);
         this.key = key;
         this.contentHash = contentHash;
@@ -47,15 +46,15 @@ public final class Entry implements Trie.Leaf {
 
     /** The result of decoding. */
     public sealed interface Decoding {
-        /** The bytes are an entry. Its seal may still be forged. */
+        /** The bytes are well formed. The seal has not been verified. */
         record Decoded(Entry entry) implements Decoding {}
 
-        /** The bytes are not an entry. */
-        record Malformed(Flaw flaw) implements Decoding {}
+        /** The bytes are not a valid encoding. */
+        record Malformed(EntryError error) implements Decoding {}
     }
 
     /**
-     * Writes an entry that holds its value, without a seal yet.
+     * Creates an unsealed entry with an inline value.
      *
      * @param key 1 to 512 bytes
      * @param value 0 to 16,384 bytes
@@ -66,11 +65,11 @@ public final class Entry implements Trie.Leaf {
     }
 
     /**
-     * Writes an entry whose value is elsewhere, without a seal yet.
+     * Creates an unsealed entry that refers to a large value.
      *
      * @param key 1 to 512 bytes
-     * @param content {@link Hasher#value} of the value's bytes
-     * @param contentBytes the length of the value, in bytes, at least 1
+     * @param content {@link Hasher#value} of the value
+     * @param contentBytes the length of the value in bytes; at least 1
      * @throws IllegalArgumentException if a length is out of range
      */
     public static Entry reference(Origin origin, byte[] key, Hash content, long contentBytes, Hasher hasher) {
@@ -78,7 +77,7 @@ public final class Entry implements Trie.Leaf {
     }
 
     /**
-     * Writes an entry that deletes its key, without a seal yet.
+     * Creates an unsealed tombstone.
      *
      * @param key 1 to 512 bytes
      * @throws IllegalArgumentException if its length is out of range
@@ -96,14 +95,14 @@ public final class Entry implements Trie.Leaf {
     }
 
     /**
-     * Returns this entry with its owner's signature of {@link #contentHash}, in place of any it had.
+     * Returns this entry with the owner's signature of {@link #contentHash}, replacing any existing seal.
      *
      * @param seal 0 to {@value #SEAL_BYTES_MAX} bytes
      * @throws IllegalArgumentException if it is longer
      */
     public Entry sealed(byte[] seal) {
         if (seal.length > SEAL_BYTES_MAX) {
-            throw new IllegalArgumentException("a seal of " + seal.length + " bytes");
+            throw new IllegalArgumentException("seal is too long: " + seal.length + " bytes");
         }
         int unsealed = bytes.length - EntryLayout.sealLength(bytes, 0);
         byte[] sealed = Arrays.copyOf(bytes, unsealed + seal.length);
@@ -112,30 +111,30 @@ public final class Entry implements Trie.Leaf {
         return new Entry(sealed, key, contentHash, hash, null);
     }
 
-    /** Returns this entry, which has no seal yet, with one that its owner makes when the entry is first encoded. */
+    /** Returns this unsealed entry with a seal that is computed when the entry is first encoded. */
     public Entry sealedLater(LateSeal seal) {
         return new Entry(bytes, key, contentHash, hash, seal);
     }
 
     /**
-     * Reads what {@link #encode} wrote and nothing else. Never throws on hostile bytes, and never allocates more than
+     * Decodes exactly what {@link #encode} writes. Never throws on malformed input, and allocates at most
      * {@code length} bytes and three hashes.
      *
-     * @throws IndexOutOfBoundsException if the slice is not inside the array
+     * @throws IndexOutOfBoundsException if the range is outside the array
      */
     public static Decoding decode(byte[] from, int offset, int length, Hasher hasher, Limits limits) {
         Objects.checkFromIndexSize(offset, length, from.length);
-        Flaw flaw = EntryLayout.flaw(from, offset, length, limits);
-        return flaw == null
+        EntryError error = EntryLayout.validate(from, offset, length, limits);
+        return error == null
                 ? new Decoding.Decoded(of(Arrays.copyOfRange(from, offset, offset + length), hasher))
-                : new Decoding.Malformed(flaw);
+                : new Decoding.Malformed(error);
     }
 
     /**
-     * Returns the length in bytes of the entry that starts at {@code offset}, or -1 if it does not end within
-     * {@code available} bytes. It checks nothing else.
+     * Returns the length in bytes of the entry at {@code offset}, or -1 if it extends beyond {@code available} bytes.
+     * Validates nothing else.
      *
-     * @throws IndexOutOfBoundsException if the slice is not inside the array
+     * @throws IndexOutOfBoundsException if the range is outside the array
      */
     public static int peekLength(byte[] from, int offset, int available) {
         Objects.checkFromIndexSize(offset, available, from.length);
@@ -156,24 +155,22 @@ public final class Entry implements Trie.Leaf {
         return EntryLayout.owner(from, offset);
     }
 
-    /**
-     * Returns whether these bytes are this very entry, with its seal. This recognises a known copy without hashing it.
-     */
+    /** Returns whether these bytes encode this entry, including its seal. Recognises a duplicate without hashing. */
     public boolean encodedAs(byte[] from, int offset, int length) {
-        return late == null && Arrays.equals(bytes, 0, bytes.length, from, offset, offset + length);
+        return deferred == null && Arrays.equals(bytes, 0, bytes.length, from, offset, offset + length);
     }
 
-    /** Returns the length of the encoding in bytes, at most {@link #BYTES_MAX}. */
+    /** Returns the encoded length in bytes, at most {@link #BYTES_MAX}. Forces a deferred seal. */
     public int encodedLength() {
-        return bytes.length + (late == null ? 0 : late.bytes().length);
+        return bytes.length + (deferred == null ? 0 : deferred.bytes().length);
     }
 
-    /** Returns what the entry counts for in a state: the length of its encoding, or the most that it can be with a later seal. */
+    /** Returns the size charged against the state's limits: the encoded length, with a deferred seal at its maximum. */
     public int heldLength() {
-        return bytes.length + (late == null ? 0 : SEAL_BYTES_MAX);
+        return bytes.length + (deferred == null ? 0 : SEAL_BYTES_MAX);
     }
 
-    /** Returns the length of the encoding without a seal that is made later. To ask for more would have it made. */
+    /** Returns the encoded length without any deferred seal, and so without forcing it. */
     public int knownLength() {
         return bytes.length;
     }
@@ -181,26 +178,24 @@ public final class Entry implements Trie.Leaf {
     /**
      * Writes {@link #encodedLength} bytes.
      *
-     * @throws IndexOutOfBoundsException if the array ends before them
+     * @throws IndexOutOfBoundsException if the array is too short
      */
     public void encode(byte[] to, int offset) {
         System.arraycopy(bytes, 0, to, offset, bytes.length);
-        if (late != null) {
-            byte[] seal = late.bytes();
+        if (deferred != null) {
+            byte[] seal = deferred.bytes();
             to[offset] = (byte) seal.length;
             System.arraycopy(seal, 0, to, offset + bytes.length, seal.length);
         }
     }
 
-    /**
-     * Returns the place in the trie, {@link Scope#place} of the key bytes. Entries of equal places replace each other.
-     */
+    /** Returns the trie position, {@link Scope#place} of the key. Entries at the same position replace each other. */
     @Override
     public Hash key() {
         return key;
     }
 
-    /** Returns the hash of everything but the seal. The owner signs it, and a proof shows it. */
+    /** Returns the hash of everything except the seal. The owner signs it, and a proof attests it. */
     public Hash contentHash() {
         return contentHash;
     }
@@ -215,7 +210,7 @@ public final class Entry implements Trie.Leaf {
         return hash;
     }
 
-    /** Returns the version, a positive time stamp of the owner's clock. */
+    /** Returns the version, a positive timestamp from the owner's {@link HybridClock}. */
     public long version() {
         return version;
     }
@@ -225,27 +220,24 @@ public final class Entry implements Trie.Leaf {
         return EntryLayout.owner(bytes, 0);
     }
 
-    /** Returns whether its writer may write its key. Some keys name their only writers: see {@link OwnedName}. */
+    /** Returns whether the owner may write this key. Some keys restrict their writers: see {@link OwnedName}. */
     public boolean isByOwnerOfKey() {
         return OwnedName.admits(bytes, EntryLayout.HEADER_BYTES, keyLength(), owner());
     }
 
-    /** Returns whether its key names one agent or several as its only writers. */
+    /** Returns whether the key restricts its writers. */
     public boolean isOwned() {
         return OwnedName.isOwned(bytes, EntryLayout.HEADER_BYTES, keyLength());
     }
 
-    /** Returns how far it travels. */
     public Scope scope() {
         return EntryLayout.scope(bytes, 0);
     }
 
-    /** Returns what it says about its key. */
     public Kind kind() {
         return EntryLayout.kind(bytes, 0);
     }
 
-    /** Returns whether it deletes its key. */
     public boolean isTombstone() {
         return kind() == Kind.TOMBSTONE;
     }
@@ -260,12 +252,14 @@ public final class Entry implements Trie.Leaf {
         return Arrays.copyOfRange(bytes, EntryLayout.HEADER_BYTES, valueAt());
     }
 
-    /** Returns the key for humans: as text if it is printable UTF-8, else as {@code 0x} and hexadecimal digits. */
+    /**
+     * Returns the key in human-readable form: as text if it is printable UTF-8, otherwise {@code 0x} and hexadecimal.
+     */
     public String keyText() {
         return KeyText.of(bytes, EntryLayout.HEADER_BYTES, keyLength());
     }
 
-    /** Returns the length of the inline value in bytes. It is 40 for a reference and 0 for a tombstone. */
+    /** Returns the length of the value field in bytes: 40 for a reference, 0 for a tombstone. */
     public int valueLength() {
         return EntryLayout.valueLength(bytes, 0);
     }
@@ -276,7 +270,7 @@ public final class Entry implements Trie.Leaf {
     }
 
     /**
-     * Returns the hash of a value by reference.
+     * Returns the hash of the large value.
      *
      * @throws IllegalStateException unless this is {@link Kind#REFERENCE}
      */
@@ -286,7 +280,7 @@ public final class Entry implements Trie.Leaf {
     }
 
     /**
-     * Returns the length of a value by reference, in bytes.
+     * Returns the length of the large value, in bytes.
      *
      * @throws IllegalStateException unless this is {@link Kind#REFERENCE}
      */
@@ -297,19 +291,19 @@ public final class Entry implements Trie.Leaf {
 
     /** Returns the length of the seal in bytes, 0 to {@value #SEAL_BYTES_MAX}. */
     public int sealLength() {
-        return late == null ? EntryLayout.sealLength(bytes, 0) : late.bytes().length;
+        return deferred == null ? EntryLayout.sealLength(bytes, 0) : deferred.bytes().length;
     }
 
     /** Returns a copy of the seal. */
     public byte[] seal() {
-        return late != null
-                ? late.bytes().clone()
+        return deferred != null
+                ? deferred.bytes().clone()
                 : Arrays.copyOfRange(bytes, bytes.length - sealLength(), bytes.length);
     }
 
     /**
-     * Returns whether this entry wins over another of the same key. The order is by version, then owner, then content
-     * hash. It is total, so if an owner signs two contents for one version, the same one wins everywhere.
+     * Returns whether this entry wins over another for the same key: by version, then owner, then content hash. The
+     * order is total, so even if an owner signs two values with one version, all agents pick the same one.
      */
     public boolean supersedes(Entry other) {
         if (version != other.version) {
@@ -319,10 +313,7 @@ public final class Entry implements Trie.Leaf {
         return owners == 0 ? contentHash.compareTo(other.contentHash) > 0 : owners > 0;
     }
 
-    /**
-     * Returns whether this and another entry prove that their owner lied: they have the same key, owner and version,
-     * but different contents.
-     */
+    /** Returns whether two entries prove equivocation: the same key, owner and version, but different contents. */
     public boolean contradicts(Entry other) {
         return version == other.version
                 && owner() == other.owner()
@@ -330,7 +321,7 @@ public final class Entry implements Trie.Leaf {
                 && !contentHash.equals(other.contentHash);
     }
 
-    /** Returns whether both entries say the same, whatever their seals. */
+    /** Returns whether both entries have the same key and content. Seals are ignored. */
     @Override
     public boolean equals(@Nullable Object object) {
         return this == object || (object instanceof Entry other && hash.equals(other.hash));
@@ -352,7 +343,7 @@ public final class Entry implements Trie.Leaf {
 
     private void requireReference() {
         if (kind() != Kind.REFERENCE) {
-            throw new IllegalStateException(kind() + " refers to nothing");
+            throw new IllegalStateException(kind() + " entry has no reference");
         }
     }
 }

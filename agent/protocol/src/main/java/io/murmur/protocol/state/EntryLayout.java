@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the fields of an encoded {@link Entry} are, and what makes the encoding canonical.
+ * The canonical encoding of an {@link Entry}.
  *
  * <pre>
  *  0  seal length   1 byte    0 to 225
@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  * 20  value length  2 bytes   INLINE 0 to 16,384, REFERENCE 40, TOMBSTONE 0
  * 22  key, value, seal        a reference is 32 bytes of hash, 8 bytes of length (positive)
  * </pre>
- *
- * The content hash covers everything from byte 1 up to the seal, in one piece.
+ * The content hash covers the contiguous range from byte 1 up to the seal.
  */
 final class EntryLayout {
 
@@ -40,35 +39,35 @@ final class EntryLayout {
 
     private EntryLayout() {}
 
-    /** Returns the bytes of an unsealed entry that holds its value. */
+    /** Encodes an unsealed entry with an inline value. */
     static byte[] inline(Origin origin, byte[] key, byte[] value) {
         if (value.length > Limits.VALUE_BYTES_CEILING) {
-            throw new IllegalArgumentException("too long to be inline: " + value.length + " bytes");
+            throw new IllegalArgumentException("value is too long to store inline: " + value.length + " bytes");
         }
-        byte[] bytes = written(origin, Kind.INLINE, key, value.length);
+        byte[] bytes = allocate(origin, Kind.INLINE, key, value.length);
         System.arraycopy(value, 0, bytes, HEADER_BYTES + key.length, value.length);
         return bytes;
     }
 
-    /** Returns the bytes of an unsealed entry with a value by reference. */
+    /** Encodes an unsealed entry that refers to a large value. */
     static byte[] reference(Origin origin, byte[] key, Hash content, long contentBytes) {
         if (contentBytes < 1) {
-            throw new IllegalArgumentException("a reference to " + contentBytes + " bytes");
+            throw new IllegalArgumentException("invalid reference length: " + contentBytes + " bytes");
         }
-        byte[] bytes = written(origin, Kind.REFERENCE, key, REFERENCE_BYTES);
+        byte[] bytes = allocate(origin, Kind.REFERENCE, key, REFERENCE_BYTES);
         content.write(bytes, HEADER_BYTES + key.length);
         LONG.set(bytes, HEADER_BYTES + key.length + Hash.BYTES, contentBytes);
         return bytes;
     }
 
-    /** Returns the bytes of an unsealed entry that deletes its key. */
+    /** Encodes an unsealed tombstone. */
     static byte[] tombstone(Origin origin, byte[] key) {
-        return written(origin, Kind.TOMBSTONE, key, 0);
+        return allocate(origin, Kind.TOMBSTONE, key, 0);
     }
 
-    private static byte[] written(Origin origin, Kind kind, byte[] key, int valueLength) {
+    private static byte[] allocate(Origin origin, Kind kind, byte[] key, int valueLength) {
         if (key.length == 0 || key.length > Limits.KEY_BYTES_CEILING) {
-            throw new IllegalArgumentException("a key of " + key.length + " bytes");
+            throw new IllegalArgumentException("invalid key length: " + key.length + " bytes");
         }
         byte[] bytes = new byte[HEADER_BYTES + key.length + valueLength];
         LONG.set(bytes, VERSION_AT, origin.version());
@@ -112,7 +111,7 @@ final class EntryLayout {
         return (short) SHORT.get(bytes, offset + VALUE_LENGTH_AT) & 0xffff;
     }
 
-    /** Returns the length in bytes of the entry that a header announces. */
+    /** Returns the total length in bytes that a header declares. */
     static int length(byte[] bytes, int offset) {
         return HEADER_BYTES + keyLength(bytes, offset) + valueLength(bytes, offset) + sealLength(bytes, offset);
     }
@@ -121,26 +120,26 @@ final class EntryLayout {
         return (long) LONG.get(bytes, offset);
     }
 
-    /** Returns why a slice is not an entry, or null if it is one. */
-    static @Nullable Flaw flaw(byte[] from, int offset, int length, Limits limits) {
+    /** Returns why a byte range is not a valid entry, or null if it is valid. */
+    static @Nullable EntryError validate(byte[] from, int offset, int length, Limits limits) {
         if (length < HEADER_BYTES || length != length(from, offset)) {
-            return Flaw.LENGTH;
+            return EntryError.LENGTH;
         }
         if (sealLength(from, offset) > SEAL_BYTES_MAX) {
-            return Flaw.SEAL;
+            return EntryError.SEAL;
         }
         if (version(from, offset) <= Version.NEVER) {
-            return Flaw.VERSION;
+            return EntryError.VERSION;
         }
         int kinds = from[offset + KIND_AT] & 0xff;
         if ((kinds & (KINDS - 1)) > Kind.TOMBSTONE.code() || kinds / KINDS > Scope.SWARM.code()) {
-            return Flaw.KIND;
+            return EntryError.KIND;
         }
         int keyLength = keyLength(from, offset);
         if (keyLength == 0 || keyLength > limits.keyBytesMax()) {
-            return Flaw.KEY;
+            return EntryError.KEY;
         }
-        return valueFits(from, offset, limits) ? null : Flaw.VALUE;
+        return valueFits(from, offset, limits) ? null : EntryError.VALUE;
     }
 
     private static boolean valueFits(byte[] from, int offset, Limits limits) {

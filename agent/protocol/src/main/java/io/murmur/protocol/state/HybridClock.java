@@ -1,11 +1,11 @@
 package io.murmur.protocol.state;
 
 /**
- * A hybrid logical clock. Its time stamps follow physical time, never go back, and exceed every stamp seen (Kulkarni et
- * al., "Logical Physical Clocks", OPODIS 2014, figure 5).
+ * A hybrid logical clock. Its timestamps track physical time, are monotonic, and exceed every timestamp observed
+ * (Kulkarni et al., "Logical Physical Clocks", OPODIS 2014, figure 5).
  *
- * <p>It reads no clock: each call brings the physical time, in nanoseconds since the Unix epoch. A full counter carries
- * over into the milliseconds. Not thread-safe, and each agent has its own.
+ * <p>Callers pass the physical time, in Unix nanoseconds. Counter overflow carries into the milliseconds. Not
+ * thread-safe; each agent has its own.
  */
 public final class HybridClock {
 
@@ -15,11 +15,11 @@ public final class HybridClock {
     private long last;
 
     /**
-     * A clock that continues after a stamp.
+     * Creates a clock that resumes after a timestamp.
      *
-     * @param last the last stamp of an earlier life, or {@link Version#NEVER}
-     * @param driftMillisMax how far ahead of physical time a stamp may be to be believed, in milliseconds
-     * @throws IllegalArgumentException if one is negative
+     * @param last the last timestamp of the previous run, or {@link Version#NEVER}
+     * @param driftMillisMax how far a remote timestamp may be ahead of physical time, in milliseconds
+     * @throws IllegalArgumentException if either is negative
      */
     public HybridClock(long last, long driftMillisMax) {
         if (last < 0 || driftMillisMax < 0) {
@@ -29,48 +29,45 @@ public final class HybridClock {
         this.driftMillisMax = driftMillisMax;
     }
 
-    /** What the clock makes of another agent's stamp. */
+    /** The result of observing a remote timestamp. */
     public enum Verdict {
-        /** Every later {@link #tick} exceeds it. */
+        /** The timestamp was accepted: every later {@link #tick} exceeds it. */
         WITNESSED,
-        /** The stamp is further ahead of physical time than any honest clock. The clock did not move. */
+        /** The timestamp exceeds the drift limit. The clock is unchanged. */
         TOO_FAR_AHEAD
     }
 
-    /** Returns a stamp for something that happens now. It is greater than every stamp given or witnessed before. */
+    /** Returns a timestamp for a local event, greater than every one issued or observed before. */
     public long tick(long nowNanos) {
         last = Math.max(last + 1, Version.of(nowNanos / NANOS_PER_MILLI, 0));
         return last;
     }
 
-    /** Takes another agent's stamp, unless it is too far ahead to be honest. */
+    /** Advances the clock to a remote timestamp, unless that exceeds the drift limit. */
     public Verdict witness(long stamp, long nowNanos) {
-        if (!believes(stamp, nowNanos)) {
+        if (!accepts(stamp, nowNanos)) {
             return Verdict.TOO_FAR_AHEAD;
         }
         last = Math.max(last, stamp);
         return Verdict.WITNESSED;
     }
 
-    /** Returns whether {@link #witness} would take this stamp. */
-    public boolean believes(long stamp, long nowNanos) {
+    /** Returns whether {@link #witness} would accept this timestamp. */
+    public boolean accepts(long stamp, long nowNanos) {
         return stamp >= 0 && Version.millis(stamp) - nowNanos / NANOS_PER_MILLI <= driftMillisMax;
     }
 
-    /** Returns how far ahead of physical time a stamp may be to be believed, in milliseconds. */
+    /** Returns how far a remote timestamp may be ahead of physical time, in milliseconds. */
     public long driftMillisMax() {
         return driftMillisMax;
     }
 
-    /**
-     * Goes back to an earlier stamp. Later ones came from a clock that was ahead, and their entries have been written
-     * again.
-     */
+    /** Rewinds the clock, after the entries that were versioned while it ran ahead have been rewritten. */
     public void reset(long stamp) {
         last = stamp;
     }
 
-    /** Returns the greatest stamp given or witnessed so far, which a host should store. */
+    /** Returns the highest timestamp issued or observed, which the host should persist. */
     public long last() {
         return last;
     }

@@ -5,12 +5,12 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** Shows a key to a human. The result is always printable, whatever a peer put into the key. */
+/** Formats keys for display. The result is always printable, whatever bytes a peer sent. */
 final class KeyText {
 
     private KeyText() {}
 
-    /** Returns the bytes as text if they are printable UTF-8, else as {@code 0x} and hexadecimal digits. */
+    /** Returns the bytes as text if they are printable UTF-8, otherwise as {@code 0x} and hexadecimal digits. */
     static String of(byte[] bytes, int offset, int length) {
         try {
             ByteBuffer slice = ByteBuffer.wrap(bytes, offset, length);
@@ -19,7 +19,7 @@ final class KeyText {
                 return text;
             }
         } catch (CharacterCodingException notText) {
-            // it is shown as digits instead
+            // fall back to hexadecimal
         }
         return "0x" + HexFormat.of().formatHex(bytes, offset, offset + length);
     }

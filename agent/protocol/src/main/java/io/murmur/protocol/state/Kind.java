@@ -1,10 +1,10 @@
 package io.murmur.protocol.state;
 
-/** What an entry says about its key. */
+/** The kind of an entry. */
 public enum Kind {
-    /** The value is in the entry. */
+    /** The entry contains its value. */
     INLINE(0),
-    /** The value is stored elsewhere. The entry holds its hash and its length. */
+    /** The entry contains the hash and length of a large value, which is stored separately. */
     REFERENCE(1),
     /** The key was deleted. */
     TOMBSTONE(2);
@@ -15,7 +15,7 @@ public enum Kind {
         this.code = code;
     }
 
-    /** Returns the code in an encoded entry. */
+    /** Returns the wire code. */
     int code() {
         return code;
     }

@@ -1,11 +1,8 @@
 package io.murmur.protocol.state;
 
-/**
- * The seal of an entry that its owner makes only when the entry first leaves the agent. So one signature can cover all that the
- * owner wrote until then.
- */
+/** A seal that is computed only when its entry first leaves the agent, so that one signature can cover a batch. */
 @FunctionalInterface
 public interface LateSeal {
-    /** Returns the seal, always the same one. Any thread may ask. */
+    /** Returns the seal, which never changes. Thread-safe. */
     byte[] bytes();
 }

@@ -8,23 +8,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the last few steps that led to a state: the root before each, and the entries that it added.
+ * A bounded log of the last steps that led to a state: for each, the previous root and the entries applied.
  *
- * <p>A step refers to entries and to a root, and to an older trie only until that root is known. So the past costs no
- * more memory than its new entries. A step that is too large to remember ends the lineage.
+ * <p>A step retains an old trie only until its root has been computed, so the history costs little more memory than its
+ * entries. A step that exceeds the bounds clears the lineage.
  */
 final class Lineage {
 
     static final int STEPS_MAX = 32;
     static final int ENTRIES_MAX = 256;
     static final int BYTES_MAX = 256 * 1024;
-    /**
-     * Among the last few steps, a root is computed if it is not known yet. Older unknown roots were never told to any
-     * agent.
-     */
+    /** Roots of this many recent steps are computed on demand. An older root that was never computed was never sent. */
     private static final int HASHED_MAX = 4;
 
-    /** The lineage of a state that remembers nothing. */
+    /** The empty lineage. */
     static final Lineage NONE = new Lineage(new Step[0]);
 
     private final Step[] steps;
@@ -33,26 +30,26 @@ final class Lineage {
         this.steps = steps;
     }
 
-    private record Step(Root before, List<Entry> news, int bytes) {}
+    private record Step(Root before, List<Entry> delta, int bytes) {}
 
-    /** Returns this lineage with one more step. The oldest steps are forgotten if there are too many. */
-    Lineage then(Root before, List<Entry> news) {
+    /** Appends a step, evicting the oldest ones as necessary. */
+    Lineage then(Root before, List<Entry> delta) {
         long bytes = 0;
-        for (Entry entry : news) {
+        for (Entry entry : delta) {
             bytes += entry.heldLength();
         }
-        if (news.size() > ENTRIES_MAX || bytes > BYTES_MAX) {
+        if (delta.size() > ENTRIES_MAX || bytes > BYTES_MAX) {
             return NONE;
         }
-        int kept = kept(ENTRIES_MAX - news.size(), BYTES_MAX - bytes);
+        int kept = kept(ENTRIES_MAX - delta.size(), BYTES_MAX - bytes);
         Step[] next = Arrays.copyOfRange(steps, steps.length - kept, steps.length + 1);
-        next[kept] = new Step(before, List.copyOf(news), (int) bytes);
+        next[kept] = new Step(before, List.copyOf(delta), (int) bytes);
         return new Lineage(next);
     }
 
-    /** Returns this lineage with the last step of another. It is empty if that step was too large to remember. */
+    /** Appends the last step of another lineage. Returns the empty lineage if that step exceeded the bounds. */
     Lineage followedBy(Root before, Lineage other) {
-        return other.steps.length == 0 ? NONE : then(before, other.steps[other.steps.length - 1].news);
+        return other.steps.length == 0 ? NONE : then(before, other.steps[other.steps.length - 1].delta);
     }
 
     private int kept(int entriesMax, long bytesMax) {
@@ -61,7 +58,7 @@ final class Lineage {
         long bytes = bytesMax;
         while (kept < Math.min(steps.length, STEPS_MAX - 1)) {
             Step step = steps[steps.length - 1 - kept];
-            entries -= step.news.size();
+            entries -= step.delta.size();
             bytes -= step.bytes;
             if (entries < 0 || bytes < 0) {
                 break;
@@ -77,17 +74,17 @@ final class Lineage {
     }
 
     /**
-     * Returns all entries that were added since the last state with this root, oldest first, or null if there is none.
+     * Returns the entries applied since the latest state with this root, oldest first, or null if it is not in the log.
      */
     @Nullable
     List<Entry> since(Hash root, Scope reach, Hasher hasher) {
         for (int i = steps.length - 1; i >= 0; i--) {
             if (root.equals(before(i, reach, hasher))) {
-                List<Entry> news = new ArrayList<>();
+                List<Entry> delta = new ArrayList<>();
                 for (int j = i; j < steps.length; j++) {
-                    news.addAll(steps[j].news);
+                    delta.addAll(steps[j].delta);
                 }
-                return news;
+                return delta;
             }
         }
         return null;

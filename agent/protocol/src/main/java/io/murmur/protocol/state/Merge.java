@@ -6,9 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the entries of one other state for the state that receives them.
+ * Decides which entries from one peer a state accepts.
  *
- * <p>It counts the room that the new ones take, so that a batch ends at the limits just as single entries do.
+ * <p>It accounts for the capacity that accepted entries use, so that a batch stops at the limits just as single entries
+ * do.
  */
 final class Merge {
 
@@ -32,9 +33,7 @@ final class Merge {
         this.bytes = state.bytes();
     }
 
-    /**
-     * Returns the entries that belong in the state, sorted by key. Of several for one key, only the winner is judged.
-     */
+    /** Returns the entries to apply, sorted by key. Of several for one key, only the winner is considered. */
     List<Entry> fresh(List<Entry> entries) {
         List<Entry> sorted = entries;
         if (entries.size() > 1) {
@@ -57,11 +56,7 @@ final class Merge {
         return fresh;
     }
 
-    /**
-     * Judges an entry.
-     *
-     * @param own the entry that the state holds for its key
-     */
+    /** @param own the entry currently stored for the same key */
     Verdict judge(Entry entry, @Nullable Entry own) {
         if (own != null && own.equals(entry)) {
             return Verdict.DUPLICATE;
@@ -78,17 +73,17 @@ final class Merge {
         return fits(entry, own) ? Verdict.FRESH : Verdict.FULL;
     }
 
-    /** Returns how many bytes longer a state gets if an entry replaces its own. */
+    /** Returns how many bytes the state grows by if {@code entry} replaces {@code own}. */
     static int growth(Entry entry, @Nullable Entry own) {
         return entry.heldLength() - (own == null ? 0 : own.heldLength());
     }
 
-    /** Returns whether the other state has collected an entry of this one. Its higher watermark decides. */
+    /** Returns whether the peer's higher watermark covers a local entry, in which case the peer is authoritative. */
     private boolean overruled(Entry own) {
         return theirWatermark > state.watermark() && own.version() <= theirWatermark;
     }
 
-    /** Returns the watermark that an entry has to be newer than. */
+    /** Returns the watermark that an entry's version must exceed. */
     private long collectedUpTo(Entry entry) {
         if (entry.isTombstone()) {
             return Math.max(state.watermark(), theirWatermark);

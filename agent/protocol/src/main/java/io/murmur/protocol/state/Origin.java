@@ -1,17 +1,17 @@
 package io.murmur.protocol.state;
 
 /**
- * The writer, the version and the scope of an entry.
+ * The version, owner and scope of an entry.
  *
- * @param version a stamp of the owner's {@link HybridClock}, greater than {@link Version#NEVER}
- * @param owner the id of the agent that writes it; any 64-bit value
- * @param scope how far the entry travels
+ * @param version a timestamp from the owner's {@link HybridClock}, greater than {@link Version#NEVER}
+ * @param owner the id of the writing agent; any 64-bit value
+ * @param scope how far the entry is replicated
  */
 public record Origin(long version, long owner, Scope scope) {
 
     public Origin {
         if (version <= Version.NEVER) {
-            throw new IllegalArgumentException("not a stamp: " + version);
+            throw new IllegalArgumentException("version must be positive: " + version);
         }
     }
 }

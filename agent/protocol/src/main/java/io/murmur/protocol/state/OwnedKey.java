@@ -4,19 +4,18 @@ import io.murmur.protocol.merkle.Hash;
 import java.util.Arrays;
 
 /**
- * Keys that only one agent may write. The key itself says which agent that is, so all agents judge alike.
+ * Codec for keys that only one agent may write. The key itself names the owner, so all agents enforce the same rule.
  *
  * <pre>
- *  0  marks      2 bytes   0, 1
- *  2  identity  16 bytes   the start of the hash of the owner's public key
+ *  0  marker     2 bytes   0, 1
+ *  2  identity  16 bytes   a prefix of the hash of the owner's public key
  * 18  name
  * </pre>
- *
- * The agent's id is the first half of that identity. The kernel compares it. A host that checks seals compares all of it
- * with the public key in the seal.
+ * The agent's id is the first half of the identity, and is what the kernel checks. A host that verifies seals checks
+ * the full identity against the public key in the seal.
  */
 public final class OwnedKey {
-    /** The length of what comes before the name, in bytes. */
+    /** The length of the prefix before the name, in bytes. */
     public static final int PREFIX_BYTES = 18;
 
     private static final int IDENTITY_AT = 2;
@@ -24,7 +23,7 @@ public final class OwnedKey {
     private OwnedKey() {}
 
     /**
-     * Returns the key of this name that belongs to an agent.
+     * Returns an agent's key for a name.
      *
      * @param identity the hash of its public key
      */
@@ -40,7 +39,7 @@ public final class OwnedKey {
         return key;
     }
 
-    /** Returns whether a key belongs to one agent. */
+    /** Returns whether a key has a single owner. */
     public static boolean isOwned(byte[] key) {
         return isOwned(key, 0, key.length);
     }
@@ -49,12 +48,12 @@ public final class OwnedKey {
         return length > PREFIX_BYTES && bytes[offset] == 0 && bytes[offset + 1] == 1;
     }
 
-    /** Returns the id of the agent that a key belongs to. The key must be owned. */
+    /** Returns the owner's id. The key must be owned. */
     static long owner(byte[] bytes, int offset) {
         return EntryLayout.readLong(bytes, offset + IDENTITY_AT);
     }
 
-    /** Returns the agent that an owned key belongs to. */
+    /** Returns the owner of an owned key. */
     static Writer writer(byte[] key) {
         return Writer.read(key, IDENTITY_AT);
     }

@@ -8,14 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A name together with the only agents that may write it. Its {@link #key} is an {@link OwnedKey} if there is one of them,
- * and else a {@link SharedKey}. The same name with other writers is another key.
+ * A name and the agents that may write it. Its {@link #key} is an {@link OwnedKey} for one writer, and a
+ * {@link SharedKey} for several. The same name with different writers is a different key.
  */
 public final class OwnedName {
-    /** The most writers of a key. */
+    /** The maximum number of writers. */
     public static final int WRITERS_MAX = SharedKey.WRITERS_MAX;
 
-    /** Names that begin so are for what agents write by themselves. */
+    /** The prefix of names that are reserved for the agents' own use. */
     public static final String RESERVED = "murmur/";
 
     private final List<Writer> writers;
@@ -27,21 +27,21 @@ public final class OwnedName {
     }
 
     /**
-     * Names a key.
+     * Creates an owned name.
      *
      * @param writers 1 to {@value #WRITERS_MAX} agents, in any order
-     * @param name if it is empty, {@link #key} is how all keys of these writers begin
-     * @throws IllegalArgumentException if there are too few writers, or too many
+     * @param name if empty, {@link #key} returns the common prefix of all keys of these writers
+     * @throws IllegalArgumentException if the number of writers is out of range
      */
     public static OwnedName of(Collection<Writer> writers, byte[] name) {
         List<Writer> ordered = writers.stream().distinct().sorted().toList();
         if (ordered.isEmpty() || ordered.size() > WRITERS_MAX) {
-            throw new IllegalArgumentException("a key with " + ordered.size() + " writers");
+            throw new IllegalArgumentException("invalid number of writers: " + ordered.size());
         }
         return new OwnedName(ordered, name.clone());
     }
 
-    /** Reads a key; returns null if anybody may write it. */
+    /** Parses a key. Returns null if the key does not restrict its writers. */
     public static @Nullable OwnedName read(byte[] key) {
         if (OwnedKey.isOwned(key)) {
             return new OwnedName(List.of(OwnedKey.writer(key)), OwnedKey.name(key));
@@ -52,20 +52,20 @@ public final class OwnedName {
     }
 
     /**
-     * Returns whether the agent with this hash of its public key may write a key. The agent's id alone decides less: see
-     * {@link Entry#isByOwnerOfKey}.
+     * Returns whether the agent with this public key hash may write a key. Stronger than {@link Entry#isByOwnerOfKey},
+     * which checks only the id.
      */
     public static boolean admits(byte[] key, Hash identity) {
         OwnedName owned = read(key);
         return owned == null || owned.writers.contains(Writer.of(identity));
     }
 
-    /** Returns whether a key names its writers. */
+    /** Returns whether a key restricts its writers. */
     static boolean isOwned(byte[] bytes, int offset, int length) {
         return OwnedKey.isOwned(bytes, offset, length) || SharedKey.isShared(bytes, offset, length);
     }
 
-    /** Returns whether a key admits an agent with this id. */
+    /** Returns whether the agent with this id may write a key. */
     static boolean admits(byte[] bytes, int offset, int length, long id) {
         if (OwnedKey.isOwned(bytes, offset, length)) {
             return OwnedKey.owner(bytes, offset) == id;
@@ -73,7 +73,7 @@ public final class OwnedName {
         return !SharedKey.isShared(bytes, offset, length) || SharedKey.lists(bytes, offset, id);
     }
 
-    /** Returns the key, the only one for this name and these writers. */
+    /** Returns the canonical key for this name and these writers. */
     public byte[] key() {
         return writers.size() == 1 ? OwnedKey.of(writers.getFirst(), name) : SharedKey.of(writers, name);
     }
@@ -88,9 +88,9 @@ public final class OwnedName {
         return name.clone();
     }
 
-    /** Returns whether only agents themselves use this name, and not their applications. */
+    /** Returns whether the name is reserved, and so not available to applications. */
     public boolean isReserved() {
-        byte[] begins = RESERVED.getBytes(StandardCharsets.UTF_8);
-        return name.length >= begins.length && Arrays.equals(name, 0, begins.length, begins, 0, begins.length);
+        byte[] prefix = RESERVED.getBytes(StandardCharsets.UTF_8);
+        return name.length >= prefix.length && Arrays.equals(name, 0, prefix.length, prefix, 0, prefix.length);
     }
 }

@@ -6,23 +6,22 @@ import io.murmur.protocol.merkle.Trie;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hashes of a state, computed when they are first needed. So a state that is replaced before that is never hashed.
- * It holds the state's trie until then and drops it afterwards, so that a {@link Lineage} of roots keeps no old tries.
- * For any thread.
+ * The lazily computed root hashes of a state. A state that is replaced first is never hashed. The trie is released once
+ * they are computed, so that a {@link Lineage} does not retain old tries. Thread-safe.
  */
 final class Root {
     private final long watermark;
-    /** The trie, or the hashes once they are known. Both can be read without a lock, so a race is harmless. */
+    /** The trie, or the hashes once computed. Both are safely published through final fields, so the race is benign. */
     private Object content;
 
-    /** What remains of a trie: its root, and the hash of the half that all groups share. */
+    /** The root of the state, and the hash of the half that all groups share. */
     private static final class Hashes {
-        private final Hash whole;
+        private final Hash root;
         private final Hash half;
         private @Nullable Hash swarm;
 
-        Hashes(Hash whole, Hash half) {
-            this.whole = whole;
+        Hashes(Hash root, Hash half) {
+            this.root = root;
             this.half = half;
         }
 
@@ -41,26 +40,26 @@ final class Root {
         this.watermark = watermark;
     }
 
-    /** Returns the hash of the entries that reach so far: the whole state, or the part that all groups share. */
+    /** Returns the root of the entire state, or for {@link Scope#SWARM} the swarm root. */
     Hash get(Scope reach, Hasher hasher) {
         Object now = content;
         if (now instanceof Trie<?> trie) {
-            Hash whole = hasher.root(trie.hash(hasher), watermark);
-            now = new Hashes(whole, trie.hashAt(1, Scope.SWARM.half(), hasher));
+            Hash root = hasher.root(trie.hash(hasher), watermark);
+            now = new Hashes(root, trie.hashAt(1, Scope.SWARM.half(), hasher));
             content = now;
         }
         Hashes hashes = (Hashes) now;
-        return reach == Scope.SWARM ? hashes.swarm(hasher) : hashes.whole;
+        return reach == Scope.SWARM ? hashes.swarm(hasher) : hashes.root;
     }
 
-    /** Returns whether the hashes are known. */
+    /** Returns whether the hashes have been computed. */
     boolean isKnown() {
         return content instanceof Hashes;
     }
 
-    /** Returns the hash of the whole state if it is known, else null. */
+    /** Returns the root of the entire state if it has been computed, otherwise null. */
     @Nullable
     Hash known() {
-        return content instanceof Hashes hashes ? hashes.whole : null;
+        return content instanceof Hashes hashes ? hashes.root : null;
     }
 }

@@ -4,15 +4,15 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.merkle.Hasher;
 
 /**
- * How far an entry travels. An entry is identified by its scope and its key. The same key in two scopes names two
+ * How far an entry is replicated. An entry is identified by scope and key, so the same key in two scopes names two
  * independent entries.
  */
 public enum Scope {
-    /** The entry never leaves the agent that wrote it. */
+    /** The entry is not replicated. */
     AGENT(0),
-    /** The entry is replicated in its writer's group. */
+    /** The entry is replicated within its writer's group. */
     GROUP(1),
-    /** The entry is replicated in the whole swarm. */
+    /** The entry is replicated to every agent. */
     SWARM(2);
 
     private final int code;
@@ -21,35 +21,34 @@ public enum Scope {
         this.code = code;
     }
 
-    /** Returns the code in an encoded entry. */
+    /** Returns the wire code. */
     int code() {
         return code;
     }
 
-    /** Returns whether entries of this scope get that far. An entry for the swarm reaches every group. */
-    public boolean reaches(Scope far) {
-        return compareTo(far) >= 0;
+    /** Returns whether this scope is at least as wide as another. */
+    public boolean reaches(Scope other) {
+        return compareTo(other) >= 0;
     }
 
     /**
-     * Returns the place in the trie of a key of this scope. It is the key's hash except for the first bit, which is 0
-     * for entries of the whole swarm and 1 for others. So each of the two has one half of the trie, with a hash of its
-     * own.
+     * Returns the trie position of a key in this scope: the key's hash, with the first bit 0 for swarm scope and 1
+     * otherwise. Swarm and group entries thus each occupy one half of the trie, with its own hash.
      */
     public Hash place(byte[] key, Hasher hasher) {
         return place(key, 0, key.length, hasher);
     }
 
     Hash place(byte[] bytes, int offset, int length, Hasher hasher) {
-        return hasher.key(bytes, offset, length).beginning(this != SWARM);
+        return hasher.key(bytes, offset, length).withFirstBit(this != SWARM);
     }
 
-    /** Returns whether entries that reach this far may be at a place that begins with these bits. */
+    /** Returns whether a path lies in the part of the trie that agents with this common scope share. */
     public boolean covers(long path) {
         return this != SWARM || path >= 0;
     }
 
-    /** Returns the place, one bit deep, below which all entries of this scope are. */
+    /** Returns the one-bit path of the trie half that contains this scope. */
     long half() {
         return this == SWARM ? 0 : Long.MIN_VALUE;
     }

@@ -4,19 +4,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Keys that some agents may write, and nobody else. The key itself lists them, so all agents judge alike.
+ * Codec for keys that only a fixed set of agents may write. The key itself lists them, so all agents enforce the same
+ * rule.
  *
  * <pre>
- *  0  marks        2 bytes   0, 2
- *  2  count        1 byte    2 to 16
- *  3  identities  16 bytes each, in ascending order, no two the same
- *     name         at least 1 byte
+ * 0  marker       2 bytes   0, 2
+ * 2  count        1 byte    2 to 16
+ * 3  identities  16 bytes each, in strictly ascending order
+ *    name         at least 1 byte
  * </pre>
- *
- * There is one encoding for a list and a name. Other bytes behind the marks are an ordinary key, which anybody may write.
+ * The encoding is canonical. Any other bytes after the marker form an ordinary key, which any agent may write.
  */
 final class SharedKey {
-    /** The most writers. Their identities take half of the longest key. */
+    /** The maximum number of writers. Their identities fill half of the longest key. */
     static final int WRITERS_MAX = 16;
 
     private static final int COUNT_AT = 2;
@@ -24,7 +24,7 @@ final class SharedKey {
 
     private SharedKey() {}
 
-    /** Returns a key. The writers must be 2 to {@value #WRITERS_MAX}, in ascending order. */
+    /** Encodes a key. Requires 2 to {@value #WRITERS_MAX} writers, in ascending order. */
     static byte[] of(List<Writer> writers, byte[] name) {
         byte[] key = new byte[LIST_AT + writers.size() * Writer.BYTES + name.length];
         key[1] = 2;

@@ -11,21 +11,20 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that an agent knows of the replicated map. It is one immutable value with one hash.
+ * An agent's replica of the key-value map: an immutable, state-based CRDT with a Merkle root.
  *
- * <p>States form a lattice: {@link #join} is commutative, associative and idempotent. So agents that have heard the
- * same things hold the same state, in whatever order and however often they heard them. Of the entries for one key and
- * scope, the one that {@link Entry#supersedes} the others stays.
+ * <p>States form a join-semilattice: {@link #join} is commutative, associative and idempotent. Agents that have
+ * received the same entries therefore have the same state, regardless of order and duplication. For each key and scope
+ * the last writer wins, as {@link Entry#supersedes} defines.
  *
- * <p><b>Two parts.</b> One half of the trie holds the entries of the whole swarm, the other half those of the group
- * ({@link Scope#place}). Members of one group compare the root of everything. Agents of different groups compare the
- * root of the swarm's half.
+ * <p><b>Scopes.</b> One half of the trie stores swarm-scoped entries, the other group-scoped ones ({@link Scope#place}).
+ * Members of one group compare the full root. Agents of different groups compare the root of the swarm half.
  *
- * <p><b>Collection.</b> A deletion leaves a tombstone. Tombstones must be dropped one day, and the deleted entries must
- * not return then. So a state carries a watermark: an entry from before it that the state does not hold was deleted for
- * good. If two watermarks differ, the higher one decides about everything before it.
+ * <p><b>Garbage collection.</b> A deletion leaves a tombstone, which must eventually be dropped without resurrecting the
+ * key. Each state therefore has a watermark: an entry at or below it that the state lacks has been deleted. If two
+ * watermarks differ, the state with the higher one is authoritative for everything up to it.
  *
- * <p>No tombstone in a state is as old as its watermark. Equal roots mean equal states.
+ * <p>Every tombstone is newer than the watermark. Equal roots imply equal states.
  */
 public final class State {
 
@@ -48,24 +47,21 @@ public final class State {
         this.limits = limits;
     }
 
-    /** Returns a state without entries. */
+    /** Returns an empty state. */
     public static State empty(Limits limits) {
         return new State(
                 Trie.empty(), Version.NEVER, new Root(Trie.empty(), Version.NEVER), 0, 0, Lineage.NONE, limits);
     }
 
-    /**
-     * Returns the hash of everything: {@link Hasher#root} of {@link #trie} and {@link #watermark}. It is computed when
-     * it is first needed.
-     */
+    /** Returns {@link Hasher#root} of {@link #trie} and {@link #watermark}, computed lazily. */
     public Hash root(Hasher hasher) {
         return root(Scope.GROUP, hasher);
     }
 
     /**
-     * Returns the hash of what two agents share. In one group that is everything, and across groups it is the entries
-     * of the whole swarm. The latter is the <i>swarm root</i>, {@link Hasher#swarmRoot}. It commits to no watermark,
-     * because each group raises its own.
+     * Returns the root of what two agents share: everything within a group, and the swarm-scoped entries across groups.
+     * The latter is the <i>swarm root</i>, {@link Hasher#swarmRoot}. It excludes the watermark, because each group
+     * raises its own.
      *
      * @param reach {@link Scope#GROUP} or {@link Scope#SWARM}
      */
@@ -73,18 +69,18 @@ public final class State {
         return root.get(reach, hasher);
     }
 
-    /** Returns the same as {@link #root(Hasher)}. If the hash is not known yet, it makes a hasher first. */
+    /** Like {@link #root(Hasher)}, but allocates a hasher if the root has not been computed yet. */
     public Hash root() {
         Hash known = root.known();
         return known == null ? root(new Hasher()) : known;
     }
 
-    /** Returns the number of entries with tombstones. */
+    /** Returns the number of entries, including tombstones. */
     public int size() {
         return trie.size();
     }
 
-    /** Returns the length of all encoded entries in bytes. */
+    /** Returns the total encoded size of all entries, in bytes. */
     public long bytes() {
         return bytes;
     }
@@ -94,32 +90,31 @@ public final class State {
         return tombstones;
     }
 
-    /** Returns the version up to which deletions were collected, or {@link Version#NEVER}. */
+    /** Returns the version up to which tombstones have been collected, or {@link Version#NEVER}. */
     public long watermark() {
         return watermark;
     }
 
-    /** Returns the entries by key hash. */
+    /** Returns the entries by trie position. */
     public Trie<Entry> trie() {
         return trie;
     }
 
-    /** Hands over the entries of a scope, in the order of their key hashes. */
+    /** Visits the entries of a scope in trie order. */
     public void forEach(Scope scope, Consumer<Entry> action) {
         trie.forEachAt(1, scope.half(), action);
     }
 
-    /** Returns the number of entries of a scope with tombstones. */
+    /** Returns the number of entries in a scope, including tombstones. */
     public int size(Scope scope) {
         return trie.sizeAt(1, scope.half());
     }
 
-    /** Returns the limits on what this state holds. */
     public Limits limits() {
         return limits;
     }
 
-    /** Returns the entry of a key in a scope, which may be a tombstone, or null. */
+    /** Returns the entry for a key in a scope, which may be a tombstone, or null. */
     public @Nullable Entry get(Scope scope, byte[] key, Hasher hasher) {
         return trie.get(scope.place(key, hasher));
     }
@@ -129,12 +124,12 @@ public final class State {
         return trie.get(key);
     }
 
-    /** Proves what is at a place, or that nothing is. The proof can be checked with {@link #root()} alone. */
+    /** Proves inclusion or absence at a trie position, against {@link #root()}. */
     public Proof prove(Hash key, Hasher hasher) {
         return prove(key, Scope.GROUP, hasher);
     }
 
-    /** Proves the same. The proof can be checked with {@link #root(Scope, Hasher)} alone. */
+    /** Proves inclusion or absence at a trie position, against {@link #root(Scope, Hasher)}. */
     public Proof prove(Hash key, Scope reach, Hasher hasher) {
         return reach == Scope.SWARM ? trie.proveInSwarm(key, hasher) : trie.prove(key, watermark, hasher);
     }
@@ -149,28 +144,28 @@ public final class State {
         return new Merge(this, theirWatermark).judge(entry, trie.get(entry.key()));
     }
 
-    /** Returns this state with the new ones among some entries of unknown origin. The others are ignored. */
+    /** Returns this state with the fresh entries applied, for a source whose watermark is unknown. */
     public State apply(List<Entry> entries) {
         return apply(entries, Version.NEVER);
     }
 
     /**
-     * Returns this state with the new ones among some entries of another state. The others are ignored. This is one
-     * step of {@link #join} with that state. Entries from behind this watermark are believed only if the other
-     * watermark is at least as high. If it is higher, its entries from behind it replace those of this state.
+     * Returns this state with a peer's fresh entries applied; one step of a {@link #join} with that peer. Entries below
+     * the local watermark are accepted only if the peer's watermark is at least as high. If it is higher, the peer's
+     * entries below it replace the local ones.
      *
-     * @param theirWatermark the watermark of the other state
+     * @param theirWatermark the peer's watermark
      */
     public State apply(List<Entry> entries, long theirWatermark) {
         return with(new Merge(this, theirWatermark).fresh(entries));
     }
 
     /**
-     * Returns the smallest state that contains both. If one watermark is higher, the other state counts only as far as
-     * it was written after it.
+     * Returns the least upper bound of two states. If their watermarks differ, the state with the lower one contributes
+     * only the entries above the higher one.
      *
-     * <p>It ignores the limits, because a limited join could not be associative. The result is at most as long as both
-     * together.
+     * <p>Ignores the limits, because a bounded join would not be associative. The result is at most as large as both
+     * states together.
      */
     public State join(State other) {
         if (equals(other)) {
@@ -193,10 +188,10 @@ public final class State {
     }
 
     /**
-     * Raises the watermark and drops the tombstones up to it. Nothing happens if it is not above the present one.
+     * Raises the watermark and drops the tombstones up to it. Does nothing unless it exceeds the current one.
      *
-     * <p>All agents must have heard of deletions that are so old. Two states that collect to the same watermark on
-     * their own keep what either of them holds.
+     * <p>Every agent must already have seen those deletions. Two states that independently collect to the same
+     * watermark retain everything that either of them stores.
      *
      * @param watermark a version
      */
@@ -216,11 +211,11 @@ public final class State {
     }
 
     /**
-     * Drops entries that a peer with a higher watermark does not hold, if they were written before that watermark. This
-     * must come before {@link #adopt}, or others would believe the leftovers.
+     * Drops entries that a peer with a higher watermark lacks, if they are at or below that watermark. Must precede
+     * {@link #adopt}, or other agents would accept the leftovers.
      *
-     * @param keys key hashes; unknown ones are ignored
-     * @param theirWatermark the peer's watermark; nothing happens if it is not above this one
+     * @param keys trie positions; unknown ones are ignored
+     * @param theirWatermark the peer's watermark; ignored unless it exceeds the local one
      */
     public State discard(List<Hash> keys, long theirWatermark) {
         if (theirWatermark <= watermark) {
@@ -236,16 +231,13 @@ public final class State {
         return dead.isEmpty() ? this : without(dead, watermark);
     }
 
-    /**
-     * Takes over the higher watermark of a peer. This is the last step, after its entries were applied and the rest was
-     * discarded.
-     */
+    /** Adopts a peer's higher watermark. This is the last step, after applying its entries and discarding the rest. */
     public State adopt(long theirWatermark) {
         return collect(theirWatermark);
     }
 
     /**
-     * Returns the entries that lead from the state with this root to this one, or null if that state is not remembered.
+     * Returns the delta from the state with this root to this state, or null if that root is not in the lineage.
      *
      * @param reach what the root covers: {@link Scope#GROUP} or {@link Scope#SWARM}
      */
@@ -253,20 +245,19 @@ public final class State {
         if (root.equals(root(reach, hasher))) {
             return List.of();
         }
-        List<Entry> news = lineage.since(root, reach, hasher);
-        if (news != null) {
-            news.removeIf(entry -> !entry.scope().reaches(reach) || !entry.equals(trie.get(entry.key())));
+        List<Entry> delta = lineage.since(root, reach, hasher);
+        if (delta != null) {
+            delta.removeIf(entry -> !entry.scope().reaches(reach) || !entry.equals(trie.get(entry.key())));
         }
-        return news;
+        return delta;
     }
 
     /**
-     * Returns what an agent takes along into another group: the entries that reach so far, and no watermark. A
-     * watermark speaks for all entries of a group, and an agent that has never seen them must not make others drop
-     * them.
+     * Returns the state that an agent brings to another group: entries whose scope is at least {@code reach}, and no
+     * watermark. A watermark covers all of a group's entries, so an agent that has never seen them must not cause
+     * others to discard them.
      *
-     * @param reach {@link Scope#SWARM} from one group to another, {@link Scope#GROUP} if the agent leaves no group
-     *     behind
+     * @param reach {@link Scope#SWARM} when moving between groups, {@link Scope#GROUP} if the agent had no group
      */
     public State carried(Scope reach) {
         List<Hash> left = new ArrayList<>();
@@ -276,19 +267,16 @@ public final class State {
         return left.isEmpty() && watermark == Version.NEVER ? this : without(left, Version.NEVER);
     }
 
-    /**
-     * Returns this state as if it had never held some entries. It is right only for entries that no other agent can
-     * have taken from this one.
-     */
+    /** Removes entries without leaving tombstones. Safe only for entries that no other agent can have accepted. */
     public State without(List<Hash> keys) {
         return without(keys, watermark);
     }
 
     /**
-     * Returns the next state with the content of {@code after} and the lineage of this one. It is for hosts that
-     * remember steps which many agents take.
+     * Returns the contents of {@code after} with this state's lineage extended by one step. For hosts that memoise
+     * transitions across agents.
      *
-     * @param after the result of one step from a state that equals this one
+     * @param after the result of one step from a state equal to this one
      */
     public State followedBy(State after) {
         return after.equals(this)
@@ -303,7 +291,7 @@ public final class State {
                         after.limits);
     }
 
-    /** Returns whether both states have the same entries and watermark. Limits and lineage do not count. */
+    /** Returns whether both states have the same entries and watermark. Limits and lineage are ignored. */
     @Override
     public boolean equals(@Nullable Object object) {
         return this == object

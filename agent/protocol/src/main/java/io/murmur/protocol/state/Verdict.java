@@ -1,17 +1,17 @@
 package io.murmur.protocol.state;
 
-/** What a {@link State} does with an entry. */
+/** The result of offering an entry to a {@link State}. */
 public enum Verdict {
-    /** The entry belongs in the state and is new. */
+    /** The entry is new and can be applied. */
     FRESH,
-    /** The state holds the entry already. */
+    /** The same entry is already stored. */
     DUPLICATE,
-    /** The state holds an entry for the key that wins over this one. */
+    /** A stored entry supersedes it. */
     STALE,
-    /** The entry was written before the collection watermark, and the state does not hold it. So it was deleted. */
+    /** The entry is at or below the watermark and is not stored, so it has been deleted. */
     BEHIND_WATERMARK,
-    /** The key or the value is longer than the limits allow. */
+    /** The key or the value exceeds the limits. */
     TOO_LARGE,
-    /** The state has no room for it. */
+    /** The state is at capacity. */
     FULL
 }

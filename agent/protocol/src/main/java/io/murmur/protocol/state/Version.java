@@ -1,17 +1,16 @@
 package io.murmur.protocol.state;
 
 /**
- * The time stamp of a hybrid logical clock in one long: 48 bits of Unix milliseconds, then a 16-bit counter.
+ * Packs a hybrid logical clock timestamp into a long: 48 bits of Unix milliseconds, then a 16-bit counter.
  *
- * <p>Stamps are never negative until the year 6429, so they compare as plain longs. {@link #NEVER} comes before every
- * stamp of an entry.
+ * <p>Timestamps are non-negative until the year 6429, so they compare as plain longs.
  */
 public final class Version {
 
-    /** Comes before every stamp. As a watermark it means that nothing was collected yet. */
+    /** Precedes every timestamp. As a watermark, it means that nothing has been collected. */
     public static final long NEVER = 0;
 
-    /** The latest millisecond that a stamp can hold. */
+    /** The largest representable millisecond. */
     public static final long MILLIS_MAX = Long.MAX_VALUE >>> 16;
 
     private static final int COUNTER_BITS = 16;
@@ -20,11 +19,11 @@ public final class Version {
     private Version() {}
 
     /**
-     * Packs a stamp.
+     * Packs a timestamp.
      *
      * @param millis Unix time in milliseconds, 0 to {@link #MILLIS_MAX}
      * @param counter 0 to 65,535
-     * @throws IllegalArgumentException if one is out of range
+     * @throws IllegalArgumentException if either is out of range
      */
     public static long of(long millis, int counter) {
         if (millis < 0 || millis > MILLIS_MAX) {
@@ -36,17 +35,17 @@ public final class Version {
         return (millis << COUNTER_BITS) | counter;
     }
 
-    /** Returns the Unix milliseconds of a stamp. */
+    /** Returns the Unix milliseconds of a timestamp. */
     public static long millis(long stamp) {
         return stamp >>> COUNTER_BITS;
     }
 
-    /** Returns the counter of a stamp, 0 to 65,535. */
+    /** Returns the counter of a timestamp, 0 to 65,535. */
     public static int counter(long stamp) {
         return (int) (stamp & COUNTER_MASK);
     }
 
-    /** Returns the stamp for humans, as {@code millis.counter}. */
+    /** Formats a timestamp as {@code millis.counter}. */
     public static String text(long stamp) {
         return millis(stamp) + "." + counter(stamp);
     }

@@ -5,17 +5,17 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * An agent as a key names it: the first 128 bits of the hash of its public key. Others can find a key pair with the same
- * id, but none with the same 128 bits.
+ * An agent's identity in an owned key: the first 128 bits of the hash of its public key. An attacker can find a key
+ * pair with the same 64-bit id, but not one with the same 128 bits.
  *
- * @param id the agent's id, the first half
+ * @param id the first half, which is the agent's id
  * @param rest the second half
  */
 public record Writer(long id, long rest) implements Comparable<Writer> {
-    /** The length in a key, in bytes. */
+    /** The encoded length, in bytes. */
     public static final int BYTES = 16;
 
-    /** Returns the agent with this hash of its public key. */
+    /** Returns the identity for a public key hash. */
     public static Writer of(Hash identity) {
         byte[] hash = new byte[Hash.BYTES];
         identity.write(hash, 0);
@@ -23,9 +23,9 @@ public record Writer(long id, long rest) implements Comparable<Writer> {
     }
 
     /**
-     * Reads what {@link #hex} writes: 32 hexadecimal digits, of either case.
+     * Parses 32 hexadecimal digits of either case; the inverse of {@link #hex}.
      *
-     * @throws IllegalArgumentException for anything else
+     * @throws IllegalArgumentException for any other input
      */
     public static Writer parse(String hex) {
         if (hex.length() != 2 * BYTES) {
@@ -47,7 +47,7 @@ public record Writer(long id, long rest) implements Comparable<Writer> {
         return HexFormat.of().toHexDigits(id) + HexFormat.of().toHexDigits(rest);
     }
 
-    /** Compares as the bytes in a key do. */
+    /** Orders by the encoded bytes. */
     @Override
     public int compareTo(Writer other) {
         return id == other.id ? Long.compareUnsigned(rest, other.rest) : Long.compareUnsigned(id, other.id);

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /** An immutable array of bytes. */
 public final class Bytes {
-    /** No bytes. */
+    /** The empty array. */
     public static final Bytes NONE = new Bytes(new byte[0]);
 
     private final byte[] bytes;
@@ -17,7 +17,7 @@ public final class Bytes {
         return new Bytes(Arrays.copyOfRange(from, offset, offset + length));
     }
 
-    /** Returns bytes that own the array. The caller must not use it any more. */
+    /** Wraps the array without copying it. The caller must not use it afterwards. */
     public static Bytes of(byte[] bytes) {
         return new Bytes(bytes);
     }
@@ -36,7 +36,7 @@ public final class Bytes {
         return bytes.length;
     }
 
-    /** Returns a copy of {@code length} bytes from {@code offset} on. */
+    /** Returns a copy of {@code length} bytes starting at {@code offset}. */
     public Bytes part(int offset, int length) {
         return copyOf(bytes, offset, length);
     }

@@ -2,13 +2,10 @@ package io.murmur.protocol.wire;
 
 import java.util.Arrays;
 
-/**
- * The first 64 bits of the hashes of the sixteen subtrees below one place of a Merkle trie. They are 0 for an empty
- * subtree.
- */
+/** The 64-bit hash prefixes of the sixteen subtrees below one trie node. An empty subtree has 0. */
 public final class Children {
     public static final int COUNT = 16;
-    /** The number of key bits that one step down the trie takes. */
+    /** The number of key bits consumed per level of a repair. */
     public static final int BITS = 4;
 
     private final long[] prefixes;
@@ -17,10 +14,10 @@ public final class Children {
         this.prefixes = prefixes;
     }
 
-    /** Returns children that own the array of {@value #COUNT}. The caller must not use it any more. */
+    /** Wraps an array of {@value #COUNT} prefixes without copying it. The caller must not use it afterwards. */
     public static Children of(long[] prefixes) {
         if (prefixes.length != COUNT) {
-            throw new IllegalArgumentException("a place has " + COUNT + " children, not " + prefixes.length);
+            throw new IllegalArgumentException("expected " + COUNT + " children, got " + prefixes.length);
         }
         return new Children(prefixes);
     }

@@ -7,7 +7,7 @@ import io.murmur.protocol.roster.Zone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A claim about a member, as a datagram holds it.
+ * The wire form of a claim about a member.
  *
  * @param member the member, with the claimed status
  * @param source the agent that made the claim
@@ -20,7 +20,7 @@ record Claim(Member member, long source) {
         return source == member.id();
     }
 
-    /** Reads a claim. Returns null if there is none, and the cursor holds the reason. */
+    /** Reads a claim. Returns null if it is malformed, and records the error in the cursor. */
     static @Nullable Claim read(Cursor in) {
         if (!in.need(BYTES_MIN)) {
             return null;
@@ -31,7 +31,7 @@ record Claim(Member member, long source) {
         int status = in.u8();
         long source = in.u64();
         if (incarnation < 0 || status > Status.CODE_MAX) {
-            in.refuse(Malformed.RANGE);
+            in.reject(Malformed.RANGE);
             return null;
         }
         String name = in.text(Member.NAME_BYTES_MAX);
@@ -47,7 +47,7 @@ record Claim(Member member, long source) {
             return null;
         }
         if (!Zone.isOne(label)) {
-            in.refuse(Malformed.TEXT);
+            in.reject(Malformed.TEXT);
             return null;
         }
         return label.isEmpty() ? Zone.NONE : new Zone(label);

@@ -3,36 +3,36 @@ package io.murmur.protocol.wire;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the trace of a write began. It travels beside the entry, so that each agent that applies the entry can continue
- * the trace. The protocol itself makes no use of it. It is no part of the entry, its hash or its seal. So every agent
- * on the way could change it, and nothing may depend on it.
+ * The trace context of a write. It is sent alongside the entry, so that each agent that applies the entry can continue
+ * the trace. It is excluded from the entry, its hash and its seal, so any agent on the path could alter it, and the
+ * protocol must not depend on it.
  *
  * @param traceHigh the upper half of the trace id
  * @param traceLow the lower half of the trace id
  * @param span the id of the span that created the entry
- * @param flags the trace flags of W3C's Trace Context
- * @param budget how many agents it may still reach, one after another
+ * @param flags the W3C Trace Context flags
+ * @param budget the number of hops left
  */
 public record CreationContext(long traceHigh, long traceLow, long span, int flags, int budget) {
-    /** The length in a datagram: trace id 16, span id 8, flags 1, hop budget 1. */
+    /** The encoded length: trace id 16, span id 8, flags 1, hop budget 1. */
     public static final int BYTES = 26;
 
-    /** The flag of a trace that is recorded. A context without it does not travel. */
+    /** The sampled flag. Only sampled contexts are propagated. */
     public static final int SAMPLED = 1;
-    /** The largest hop budget. No entry passes so many agents one after another. */
+    /** The maximum hop budget, which exceeds any real path length. */
     public static final int BUDGET_MAX = 32;
 
-    /** All flags that are allowed: the one above, and the one of a random trace id. */
+    /** The permitted flags: sampled, and random trace id. */
     public static final int FLAGS = SAMPLED | 2;
 
     public CreationContext {
         if (!isValid(traceHigh, traceLow, span, flags, budget)) {
-            throw new IllegalArgumentException("no creation context: trace " + traceHigh + " " + traceLow + ", span "
-                    + span + ", flags " + flags + ", budget " + budget);
+            throw new IllegalArgumentException("invalid creation context: trace " + traceHigh + " " + traceLow
+                    + ", span " + span + ", flags " + flags + ", budget " + budget);
         }
     }
 
-    /** Returns what the next agent may pass on, or null if it must not pass it on. */
+    /** Returns the context to forward, or null if the hop budget is used up. */
     public @Nullable CreationContext next() {
         return budget == 1 ? null : new CreationContext(traceHigh, traceLow, span, flags, budget - 1);
     }
@@ -42,7 +42,7 @@ public record CreationContext(long traceHigh, long traceLow, long span, int flag
         return ids && (flags & SAMPLED) != 0 && (flags & ~FLAGS) == 0 && budget >= 1 && budget <= BUDGET_MAX;
     }
 
-    /** Reads a context. Enough bytes must be left. Returns null if it is none, and the cursor holds the reason. */
+    /** Reads a context; the caller has checked the length. Returns null if it is invalid, and records the error. */
     static @Nullable CreationContext read(Cursor in) {
         long traceHigh = in.u64();
         long traceLow = in.u64();
@@ -50,7 +50,7 @@ public record CreationContext(long traceHigh, long traceLow, long span, int flag
         int flags = in.u8();
         int budget = in.u8();
         if (!isValid(traceHigh, traceLow, span, flags, budget)) {
-            in.refuse(Malformed.RANGE);
+            in.reject(Malformed.RANGE);
             return null;
         }
         return new CreationContext(traceHigh, traceLow, span, flags, budget);

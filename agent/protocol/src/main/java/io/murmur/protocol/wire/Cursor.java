@@ -5,49 +5,49 @@ import io.murmur.protocol.roster.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A position in a datagram. Fields are read one after another. Before a field of a fixed size the caller asks whether
- * enough bytes are left. The cursor keeps the first flaw that it meets.
+ * Reads the fields of a datagram in sequence, and records the first error. The caller must call {@link #need} before
+ * reading a fixed-size field.
  */
 final class Cursor {
     private byte[] bytes = new byte[0];
     private int position;
     private int end;
-    private @Nullable Malformed flaw;
+    private @Nullable Malformed error;
 
     /**
-     * Begins to read a datagram or a part of one.
+     * Resets the cursor to a byte range.
      *
-     * @param known a flaw that it already has, or null
+     * @param known an error that was already found, or null
      */
-    void begin(byte[] from, int at, int until, @Nullable Malformed known) {
+    void reset(byte[] from, int at, int until, @Nullable Malformed known) {
         bytes = from;
         position = at;
         end = until;
-        flaw = known;
+        error = known;
     }
 
-    /** Returns the first flaw, or null. */
+    /** Returns the first error, or null. */
     @Nullable
-    Malformed flaw() {
-        return flaw;
+    Malformed error() {
+        return error;
     }
 
-    /** Notes a flaw. */
-    void refuse(Malformed reason) {
-        if (flaw == null) {
-            flaw = reason;
+    /** Records an error, unless there is one already. */
+    void reject(Malformed reason) {
+        if (error == null) {
+            error = reason;
         }
     }
 
-    /** Returns how many bytes are left. */
+    /** Returns the number of bytes remaining. */
     int left() {
         return end - position;
     }
 
-    /** Returns whether so many bytes are left. If not, that is a flaw. */
+    /** Returns whether {@code count} bytes remain. If not, records an error. */
     boolean need(int count) {
         if (end - position < count) {
-            refuse(Malformed.TRUNCATED);
+            reject(Malformed.TRUNCATED);
             return false;
         }
         return true;
@@ -85,11 +85,11 @@ final class Cursor {
         return new Address(u64(), u64(), u16());
     }
 
-    /** Skips so many bytes, and returns where they begin. */
+    /** Skips {@code count} bytes, and returns their offset. */
     int skip(int count) {
-        int begin = position;
+        int start = position;
         position += count;
-        return begin;
+        return start;
     }
 
     /** Reads a copy of the next bytes. */
@@ -97,7 +97,9 @@ final class Cursor {
         return Bytes.copyOf(bytes, skip(count), count);
     }
 
-    /** Reads a text with its length before it. Returns null if it is longer than so many bytes, or no text. */
+    /**
+     * Reads a length-prefixed string. Returns null if it is truncated, exceeds {@code bytesMax}, or is invalid UTF-8.
+     */
     @Nullable
     String text(int bytesMax) {
         if (!need(1)) {
@@ -105,7 +107,7 @@ final class Cursor {
         }
         int length = u8();
         if (length > bytesMax) {
-            refuse(Malformed.RANGE);
+            reject(Malformed.RANGE);
             return null;
         }
         if (!need(length)) {
@@ -113,7 +115,7 @@ final class Cursor {
         }
         String text = length == 0 ? "" : Utf8.decode(bytes, position, length);
         if (text == null) {
-            refuse(Malformed.TEXT);
+            reject(Malformed.TEXT);
             return null;
         }
         position += length;

@@ -4,15 +4,15 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** The layout of a datagram: the offsets of the header, the codes of the message kinds, and lengths in bytes. */
+/** The wire format's constants: header offsets, message kinds and lengths in bytes. */
 public final class DatagramLayout {
-    /** The version of the protocol. It is the first byte of every datagram. */
+    /** The protocol version, which is the first byte of every datagram. */
     public static final int VERSION = 1;
 
-    /** The flag of a datagram that carries entries or claims about members. */
-    public static final int NEWS = 1;
+    /** Flag: the datagram carries updates (entries or claims). */
+    public static final int UPDATES = 1;
 
-    /** The flag of a datagram whose root and messages are about the part of the state that all groups share. */
+    /** Flag: the root and the messages cover only swarm-scoped entries. */
     static final int SWARM = 2;
 
     static final int FLAGS_AT = 1;
@@ -45,17 +45,12 @@ public final class DatagramLayout {
     static final int KNOWN = 23;
     static final int EXTENSION = 32;
 
-    /**
-     * Added to the kind of a message with an entry, or with the beginning of one, if its {@link CreationContext}
-     * follows.
-     */
+    /** Added to the kind of a push or first fragment that is followed by a {@link CreationContext}. */
     static final int TRACED = 64;
 
-    /** The most bytes that a {@link Message.Fragment} or {@link Message.Chunk} takes beside the part itself. */
-    static final int PART_OVERHEAD = 43;
-    /** The deepest place of a trie that is compared. Below it, leaves are listed. */
+    /** The maximum trie depth of a comparison. At this depth, leaves are listed. */
     public static final int DEPTH_MAX = 56;
-    /** The longest entry or content that travels in parts, in bytes: 64 MiB. */
+    /** The maximum length of a fragmented entry or large value, in bytes: 64 MiB. */
     public static final int TOTAL_MAX = 1 << 26;
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -65,15 +60,15 @@ public final class DatagramLayout {
     private DatagramLayout() {}
 
     /**
-     * Returns whether a well-formed datagram carries entries or claims. It reads only the header, so a host's network
-     * can ask.
+     * Returns whether a well-formed datagram carries entries or claims. Reads only the header, so a transport can use
+     * it.
      */
     public static boolean carriesNews(byte[] bytes, int offset) {
-        return (bytes[offset + FLAGS_AT] & NEWS) != 0;
+        return (bytes[offset + FLAGS_AT] & UPDATES) != 0;
     }
 
-    /** Returns whether a message of this kind is about the sender's state, so that the header needs its root. */
-    static boolean tellsRoot(int kind) {
+    /** Returns whether a message of this kind requires the sender's root in the header. */
+    static boolean needsRoot(int kind) {
         return switch (kind) {
             case DIGEST, SAME, DIFFERS, NODES, LEAVES, PING, ACK -> true;
             default -> false;

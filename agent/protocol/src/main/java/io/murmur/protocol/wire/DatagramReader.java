@@ -12,9 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads datagrams strictly. {@link #read} either accepts a whole datagram or returns why not, and then nothing of it
- * may be used. One reader serves all datagrams of a thread. Its methods return parts of the datagram that was read
- * last.
+ * A strict datagram parser. {@link #read} accepts the entire datagram or returns an error, in which case none of it may
+ * be used. One instance is reused for all datagrams of a thread; its accessors refer to the last one read.
  */
 public final class DatagramReader {
     private final EntryDecoder entries;
@@ -24,29 +23,29 @@ public final class DatagramReader {
     private final Cursor in = new Cursor();
     private byte[] bytes = new byte[0];
     private int start;
-    private boolean news;
+    private boolean hasUpdates;
 
     public DatagramReader(EntryDecoder entries) {
         this.entries = entries;
     }
 
-    /** Reads the datagram of {@code length} bytes at {@code offset}. Returns null if it is well formed. */
+    /** Parses {@code length} bytes at {@code offset}. Returns null if they are well formed. */
     public @Nullable Malformed read(byte[] from, int offset, int length) {
         messages.clear();
         bytes = from;
         start = offset;
-        news = false;
-        in.begin(from, offset + DatagramLayout.HEADER_BYTES, offset + length, header(length));
-        while (in.flaw() == null && in.left() > 0) {
+        hasUpdates = false;
+        in.reset(from, offset + DatagramLayout.HEADER_BYTES, offset + length, header(length));
+        while (in.error() == null && in.left() > 0) {
             Message message = next(in.u8());
             if (message != null) {
                 messages.add(message);
             }
         }
-        if (in.flaw() == null && news != DatagramLayout.carriesNews(bytes, start)) {
-            in.refuse(Malformed.FLAGS);
+        if (in.error() == null && hasUpdates != DatagramLayout.carriesNews(bytes, start)) {
+            in.reject(Malformed.FLAGS);
         }
-        return in.flaw();
+        return in.error();
     }
 
     private @Nullable Malformed header(int length) {
@@ -56,17 +55,17 @@ public final class DatagramReader {
         if (bytes[start] != DatagramLayout.VERSION) {
             return Malformed.VERSION;
         }
-        return (bytes[start + DatagramLayout.FLAGS_AT] & ~(DatagramLayout.NEWS | DatagramLayout.SWARM)) == 0
+        return (bytes[start + DatagramLayout.FLAGS_AT] & ~(DatagramLayout.UPDATES | DatagramLayout.SWARM)) == 0
                 ? null
                 : Malformed.FLAGS;
     }
 
     /** Returns whether the datagram carries entries or claims. */
-    public boolean news() {
-        return news;
+    public boolean hasUpdates() {
+        return hasUpdates;
     }
 
-    /** Returns the id that the sender gives itself. */
+    /** Returns the sender's id, as claimed in the header. */
     public long sender() {
         return DatagramLayout.u64(bytes, start + DatagramLayout.SENDER_AT);
     }
@@ -84,28 +83,22 @@ public final class DatagramReader {
         return DatagramLayout.u64(bytes, start + DatagramLayout.WATERMARK_AT);
     }
 
-    /**
-     * Returns what the sender compares: everything that a group shares ({@link Scope#GROUP}), or what the whole swarm
-     * shares.
-     */
+    /** Returns the scope that the sender compares: {@link Scope#GROUP} for everything, or {@link Scope#SWARM}. */
     public Scope reach() {
         return (bytes[start + DatagramLayout.FLAGS_AT] & DatagramLayout.SWARM) == 0 ? Scope.GROUP : Scope.SWARM;
     }
 
-    /** Returns whether the sender's state has this root. It is cheaper than comparing {@link #root}. */
+    /** Returns whether the sender has this root. Unlike {@link #root}, it does not allocate. */
     public boolean rootIs(Hash root) {
         return root.matches(bytes, start + DatagramLayout.ROOT_AT);
     }
 
-    /**
-     * Returns the root of the part of the sender's state that is compared, or {@link Hash#ZERO} if no message is about
-     * the state.
-     */
+    /** Returns the sender's root for {@link #reach}, or {@link Hash#ZERO} if no message requires one. */
     public Hash root() {
         return Hash.read(bytes, start + DatagramLayout.ROOT_AT);
     }
 
-    /** Returns the messages in their order. The list belongs to the reader and changes with the next datagram. */
+    /** Returns a view of the messages, in order. It is valid only until the next {@link #read}. */
     public List<Message> messages() {
         return view;
     }
@@ -115,7 +108,7 @@ public final class DatagramReader {
         return messages.size();
     }
 
-    /** Returns one of {@link #messages}, at less cost. */
+    /** Returns one of {@link #messages}, without going through the view. */
     public Message message(int index) {
         return messages.get(index);
     }
@@ -145,7 +138,7 @@ public final class DatagramReader {
             case DatagramLayout.PING_REQUEST ->
                 in.need(12 + Address.BYTES) ? new Message.PingRequest(in.i32(), in.u64(), in.address()) : null;
             case DatagramLayout.EXTENSION -> extension();
-            default -> refuse(Malformed.KIND);
+            default -> reject(Malformed.KIND);
         };
     }
 
@@ -160,9 +153,9 @@ public final class DatagramReader {
         }
         Entry entry = entries.decode(bytes, in.skip(length), length);
         if (entry == null) {
-            return refuse(Malformed.ENTRY);
+            return reject(Malformed.ENTRY);
         }
-        news = true;
+        hasUpdates = true;
         CreationContext context = traced ? context() : null;
         return traced && context == null ? null : new Message.Push(hops, entry, context);
     }
@@ -177,7 +170,7 @@ public final class DatagramReader {
         }
         long key = in.u64();
         int offset = in.i32();
-        return inTotal(offset) ? new Message.Want(key, offset) : refuse(Malformed.RANGE);
+        return inTotal(offset) ? new Message.Want(key, offset) : reject(Malformed.RANGE);
     }
 
     private @Nullable Message fragment(boolean traced) {
@@ -190,7 +183,7 @@ public final class DatagramReader {
         int offset = in.i32();
         Bytes part = part(total, offset);
         if (part == null || part.length() == 0 || (traced && offset > 0)) {
-            return refuse(Malformed.RANGE);
+            return reject(Malformed.RANGE);
         }
         CreationContext context = traced ? context() : null;
         return traced && context == null ? null : new Message.Fragment(key, version, total, offset, part, context);
@@ -205,7 +198,7 @@ public final class DatagramReader {
         int offset = in.i32();
         Bytes part = part(total, offset);
         return part == null || (part.length() == 0) != (total == 0)
-                ? refuse(Malformed.RANGE)
+                ? reject(Malformed.RANGE)
                 : new Message.Chunk(content, total, offset, part);
     }
 
@@ -215,7 +208,7 @@ public final class DatagramReader {
         }
         Hash content = in.hash();
         int offset = in.i32();
-        return inTotal(offset) ? new Message.Fetch(content, offset) : refuse(Malformed.RANGE);
+        return inTotal(offset) ? new Message.Fetch(content, offset) : reject(Malformed.RANGE);
     }
 
     private @Nullable Message nodes() {
@@ -224,8 +217,8 @@ public final class DatagramReader {
         }
         int depth = in.u8();
         long path = in.u64();
-        if (!isPlace(depth, path)) {
-            return refuse(Malformed.RANGE);
+        if (!isValidPath(depth, path)) {
+            return reject(Malformed.RANGE);
         }
         long[] prefixes = new long[Children.COUNT];
         for (int i = 0; i < prefixes.length; i++) {
@@ -241,27 +234,27 @@ public final class DatagramReader {
         int depth = in.u8();
         long path = in.u64();
         int size = in.u8();
-        if (!isPlace(depth, path) || size > Stamps.MAX) {
-            return refuse(Malformed.RANGE);
+        if (!isValidPath(depth, path) || size > LeafSummaries.MAX) {
+            return reject(Malformed.RANGE);
         }
-        if (!in.need(8 * Stamps.WIDTH * size)) {
+        if (!in.need(8 * LeafSummaries.WIDTH * size)) {
             return null;
         }
-        long[] rows = new long[Stamps.WIDTH * size];
+        long[] rows = new long[LeafSummaries.WIDTH * size];
         for (int i = 0; i < rows.length; i++) {
             rows[i] = in.u64();
         }
-        return new Message.Leaves(depth, path, Stamps.of(rows));
+        return new Message.Leaves(depth, path, LeafSummaries.of(rows));
     }
 
     private @Nullable Message rosters() {
         if (!in.need(2)) {
             return null;
         }
-        int answer = in.u8();
+        int response = in.u8();
         int bits = in.u8();
-        if (answer > 1 || bits > Sums.BITS_MAX) {
-            return refuse(Malformed.RANGE);
+        if (response > 1 || bits > Sums.BITS_MAX) {
+            return reject(Malformed.RANGE);
         }
         if (!in.need(8 << bits)) {
             return null;
@@ -270,7 +263,7 @@ public final class DatagramReader {
         for (int i = 0; i < sums.length; i++) {
             sums[i] = in.u64();
         }
-        return new Message.Rosters(answer == 1, Sums.of(sums));
+        return new Message.Rosters(response == 1, Sums.of(sums));
     }
 
     private @Nullable Message join() {
@@ -279,7 +272,7 @@ public final class DatagramReader {
                 ? null
                 : claim.isOwn() && claim.member().status() == Status.ALIVE
                         ? new Message.Join(claim.member())
-                        : refuse(Malformed.RANGE);
+                        : reject(Malformed.RANGE);
     }
 
     private @Nullable Message update() {
@@ -289,12 +282,12 @@ public final class DatagramReader {
 
     private @Nullable Message known() {
         Claim claim = claim();
-        return claim == null ? null : claim.isOwn() ? new Message.Known(claim.member()) : refuse(Malformed.RANGE);
+        return claim == null ? null : claim.isOwn() ? new Message.Known(claim.member()) : reject(Malformed.RANGE);
     }
 
     private @Nullable Claim claim() {
         Claim claim = Claim.read(in);
-        news |= claim != null;
+        hasUpdates |= claim != null;
         return claim;
     }
 
@@ -304,7 +297,7 @@ public final class DatagramReader {
         }
         int length = in.u16();
         if (length == 0) {
-            return refuse(Malformed.RANGE);
+            return reject(Malformed.RANGE);
         }
         if (!in.need(length)) {
             return null;
@@ -317,7 +310,7 @@ public final class DatagramReader {
         if (!inTotal(total) || offset < 0 || offset > total - length || length > in.left()) {
             return null;
         }
-        news = true;
+        hasUpdates = true;
         return in.copy(length);
     }
 
@@ -325,14 +318,14 @@ public final class DatagramReader {
         return value >= 0 && value <= DatagramLayout.TOTAL_MAX;
     }
 
-    private static boolean isPlace(int depth, long path) {
+    private static boolean isValidPath(int depth, long path) {
         return depth % Children.BITS == 0
                 && depth <= DatagramLayout.DEPTH_MAX
                 && (depth == 0 ? path == 0 : path << depth == 0);
     }
 
-    private @Nullable Message refuse(Malformed reason) {
-        in.refuse(reason);
+    private @Nullable Message reject(Malformed reason) {
+        in.reject(reason);
         return null;
     }
 }

@@ -9,24 +9,24 @@ import io.murmur.protocol.state.Scope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one datagram straight into a buffer of the host. Every message either fits whole, or is refused and leaves the
- * datagram as it was. One writer serves all datagrams of a thread.
+ * Writes one datagram directly into a buffer of the host. A message is either appended in full, or rejected without
+ * changing the datagram. One instance is reused for all datagrams of a thread.
  */
 public final class DatagramWriter extends FieldWriter {
     private int start;
     private int limit;
-    private boolean tellsRoot;
-    private boolean takesEntries;
+    private boolean needsRoot;
+    private boolean acceptsEntries;
     private boolean carriesEntries;
     private boolean namesEntries;
 
     /**
-     * Takes a buffer of {@code capacity} bytes at {@code offset}. It needs room for the header's
-     * {@value Layout#HEADER_BYTES}.
+     * Attaches {@code capacity} bytes at {@code offset}; at least the header's {@value DatagramLayout#HEADER_BYTES}.
      */
     public void lend(byte[] buffer, int offset, int capacity) {
         if (capacity < DatagramLayout.HEADER_BYTES || offset + capacity > buffer.length) {
-            throw new IllegalArgumentException("no room for a datagram: " + capacity + " bytes at " + offset);
+            throw new IllegalArgumentException(
+                    "buffer is too small for a datagram: " + capacity + " bytes at " + offset);
         }
         bytes = buffer;
         start = offset;
@@ -34,7 +34,7 @@ public final class DatagramWriter extends FieldWriter {
         limit = offset + capacity;
     }
 
-    /** Begins a datagram with its header. The root may follow later, by {@link #state}. */
+    /** Starts a datagram by writing its header. The root can be set later with {@link #state}. */
     public DatagramWriter header(long sender, long group, long rosterDigest, long watermark, Hash root) {
         bytes[start] = DatagramLayout.VERSION;
         bytes[start + DatagramLayout.FLAGS_AT] = 0;
@@ -44,56 +44,50 @@ public final class DatagramWriter extends FieldWriter {
         DatagramLayout.u64(bytes, start + DatagramLayout.WATERMARK_AT, watermark);
         root.write(bytes, start + DatagramLayout.ROOT_AT);
         position = start + DatagramLayout.HEADER_BYTES;
-        tellsRoot = false;
-        takesEntries = true;
+        needsRoot = false;
+        acceptsEntries = true;
         carriesEntries = false;
         namesEntries = false;
         return this;
     }
 
-    /**
-     * Sets what is compared: everything that a group shares ({@link Scope#GROUP}, the default), or what the whole swarm
-     * shares.
-     */
+    /** Sets the scope to compare: {@link Scope#GROUP} for everything (the default), or {@link Scope#SWARM}. */
     public DatagramWriter reach(Scope reach) {
         bytes[start + DatagramLayout.FLAGS_AT] |= (byte) (reach == Scope.SWARM ? DatagramLayout.SWARM : 0);
         return this;
     }
 
-    /**
-     * Closes this datagram to entries, contents and parts of them. From now on they are refused as if there were no
-     * room.
-     */
+    /** Makes this datagram reject entries, fragments and chunks, as if they did not fit. */
     public DatagramWriter withoutEntries() {
-        takesEntries = false;
+        acceptsEntries = false;
         return this;
     }
 
-    /** Returns whether entries, contents and parts of them may be written if there is room. */
-    public boolean takesEntries() {
-        return takesEntries;
+    /** Returns whether entries, fragments and chunks are accepted, space permitting. */
+    public boolean acceptsEntries() {
+        return acceptsEntries;
     }
 
     public Scope reach() {
         return (bytes[start + DatagramLayout.FLAGS_AT] & DatagramLayout.SWARM) == 0 ? Scope.GROUP : Scope.SWARM;
     }
 
-    /** Returns whether a message is about the sender's state, so that the header needs its root. */
-    public boolean tellsRoot() {
-        return tellsRoot;
+    /** Returns whether any message requires the sender's root in the header. */
+    public boolean needsRoot() {
+        return needsRoot;
     }
 
-    /** Returns whether the datagram carries entries, contents or parts of them. */
+    /** Returns whether the datagram carries entries, fragments or chunks. */
     public boolean carriesEntries() {
         return carriesEntries;
     }
 
-    /** Returns whether the datagram carries entries, offers some or asks for some. */
+    /** Returns whether the datagram carries, offers or requests entries. */
     public boolean namesEntries() {
         return namesEntries || carriesEntries;
     }
 
-    /** Sets the root of the part of the sender's state that is compared, and the watermark of that state. */
+    /** Sets the watermark and the root in the header. */
     public DatagramWriter state(long watermark, Hash root) {
         DatagramLayout.u64(bytes, start + DatagramLayout.WATERMARK_AT, watermark);
         root.write(bytes, start + DatagramLayout.ROOT_AT);
@@ -104,7 +98,7 @@ public final class DatagramWriter extends FieldWriter {
         return bytes;
     }
 
-    /** Returns where the datagram begins in {@link #bytes}. */
+    /** Returns the offset of the datagram in {@link #bytes}. */
     public int offset() {
         return start;
     }
@@ -114,17 +108,17 @@ public final class DatagramWriter extends FieldWriter {
         return position - start;
     }
 
-    /** Returns how many bytes still fit. */
+    /** Returns the number of free bytes. */
     public int room() {
         return limit - position;
     }
 
-    /** Returns whether the datagram holds more than its header. */
+    /** Returns whether the datagram contains any message. */
     public boolean filled() {
         return position > start + DatagramLayout.HEADER_BYTES;
     }
 
-    /** Returns how many bytes an empty datagram of this size has for messages. */
+    /** Returns the space for messages in an empty datagram, in bytes. */
     public int capacity() {
         return limit - start - DatagramLayout.HEADER_BYTES;
     }
@@ -148,7 +142,7 @@ public final class DatagramWriter extends FieldWriter {
             case Message.Update m -> member(DatagramLayout.UPDATE, m.member(), m.source());
             case Message.Known m ->
                 member(DatagramLayout.KNOWN, m.member(), m.member().id());
-            case Message.Rosters m -> rosters(m.answer(), m.sums());
+            case Message.Rosters m -> rosters(m.response(), m.sums());
             case Message.Ping m -> ping(m.sequence(), m.target());
             case Message.Ack m -> numbered(DatagramLayout.ACK, m.sequence());
             case Message.Nack m -> numbered(DatagramLayout.NACK, m.sequence());
@@ -161,43 +155,43 @@ public final class DatagramWriter extends FieldWriter {
         return numbered(DatagramLayout.DIGEST, exchange);
     }
 
-    /** Appends the answer to a digest, which says whether the states are the same. */
+    /** Appends the response to a digest. */
     public boolean compared(int exchange, boolean same) {
         return numbered(same ? DatagramLayout.SAME : DatagramLayout.DIFFERS, exchange);
     }
 
-    /** Returns how many bytes {@link #push} takes for an entry. */
+    /** Returns the number of bytes that {@link #push} needs for an entry. */
     public static int pushBytes(Entry entry) {
         return 4 + entry.encodedLength();
     }
 
-    /** Returns how many bytes {@link #push} takes for an entry with its creation context. */
+    /** Returns the number of bytes that {@link #push} needs for an entry and its creation context. */
     public static int pushBytes(Entry entry, @Nullable CreationContext context) {
         return pushBytes(entry) + (context == null ? 0 : CreationContext.BYTES);
     }
 
     /**
-     * Appends an entry. Returns false if it does not fit. The creation context goes along unless no datagram of this
-     * size has room for both.
+     * Appends an entry, or returns false if it does not fit. The creation context is omitted only if an empty datagram
+     * could not fit both.
      */
     public boolean push(int hops, Entry entry, @Nullable CreationContext context) {
         int length = entry.encodedLength();
-        CreationContext beside = beside(3 + length, context);
-        if (!takesEntries || !begin(DatagramLayout.PUSH, 3 + length, beside)) {
+        CreationContext attached = contextIfFits(3 + length, context);
+        if (!acceptsEntries || !startMessage(DatagramLayout.PUSH, 3 + length, attached)) {
             return false;
         }
         u8(Math.min(hops, 255));
         u16(length);
         entry.encode(bytes, position);
         position += length;
-        trace(beside);
+        trace(attached);
         carriesEntries = true;
-        news();
+        flagUpdates();
         return true;
     }
 
     public boolean offer(long key, long version, long owner) {
-        if (!begin(DatagramLayout.OFFER, 24)) {
+        if (!startMessage(DatagramLayout.OFFER, 24)) {
             return false;
         }
         namesEntries = true;
@@ -208,7 +202,7 @@ public final class DatagramWriter extends FieldWriter {
     }
 
     private boolean want(long key, int offset) {
-        if (!begin(DatagramLayout.WANT, 12)) {
+        if (!startMessage(DatagramLayout.WANT, 12)) {
             return false;
         }
         namesEntries = true;
@@ -219,8 +213,8 @@ public final class DatagramWriter extends FieldWriter {
 
     private boolean fragment(Message.Fragment m) {
         int length = 26 + m.part().length();
-        CreationContext beside = beside(length, m.context());
-        if (!takesEntries || !begin(DatagramLayout.FRAGMENT, length, beside)) {
+        CreationContext attached = contextIfFits(length, m.context());
+        if (!acceptsEntries || !startMessage(DatagramLayout.FRAGMENT, length, attached)) {
             return false;
         }
         u64(m.key());
@@ -228,13 +222,14 @@ public final class DatagramWriter extends FieldWriter {
         i32(m.total());
         i32(m.offset());
         part(m.part());
-        trace(beside);
+        trace(attached);
         return true;
     }
 
     private boolean chunk(Message.Chunk m) {
-        if (!takesEntries
-                || !begin(DatagramLayout.CHUNK, Hash.BYTES + 10 + m.part().length())) {
+        if (!acceptsEntries
+                || !startMessage(
+                        DatagramLayout.CHUNK, Hash.BYTES + 10 + m.part().length())) {
             return false;
         }
         hash(m.content());
@@ -245,7 +240,7 @@ public final class DatagramWriter extends FieldWriter {
     }
 
     private boolean fetch(Message.Fetch m) {
-        if (!begin(DatagramLayout.FETCH, Hash.BYTES + 4)) {
+        if (!startMessage(DatagramLayout.FETCH, Hash.BYTES + 4)) {
             return false;
         }
         hash(m.content());
@@ -254,7 +249,7 @@ public final class DatagramWriter extends FieldWriter {
     }
 
     private boolean nodes(Message.Nodes m) {
-        if (!begin(DatagramLayout.NODES, 9 + 8 * Children.COUNT)) {
+        if (!startMessage(DatagramLayout.NODES, 9 + 8 * Children.COUNT)) {
             return false;
         }
         u8(m.depth());
@@ -266,8 +261,8 @@ public final class DatagramWriter extends FieldWriter {
     }
 
     private boolean leaves(Message.Leaves m) {
-        Stamps stamps = m.stamps();
-        if (!begin(DatagramLayout.LEAVES, 10 + 8 * Stamps.WIDTH * stamps.size())) {
+        LeafSummaries stamps = m.stamps();
+        if (!startMessage(DatagramLayout.LEAVES, 10 + 8 * LeafSummaries.WIDTH * stamps.size())) {
             return false;
         }
         u8(m.depth());
@@ -289,7 +284,7 @@ public final class DatagramWriter extends FieldWriter {
     private boolean member(int kind, Member member, long source) {
         byte[] name = utf8(member.name());
         byte[] zone = utf8(member.zone().label());
-        if (!begin(kind, 8 + Address.BYTES + 8 + 1 + 8 + 1 + name.length + 1 + zone.length)) {
+        if (!startMessage(kind, 8 + Address.BYTES + 8 + 1 + 8 + 1 + name.length + 1 + zone.length)) {
             return false;
         }
         u64(member.id());
@@ -299,15 +294,15 @@ public final class DatagramWriter extends FieldWriter {
         u64(source);
         text(name);
         text(zone);
-        news();
+        flagUpdates();
         return true;
     }
 
-    private boolean rosters(boolean answer, Sums sums) {
-        if (!begin(DatagramLayout.ROSTERS, 2 + 8 * sums.size())) {
+    private boolean rosters(boolean response, Sums sums) {
+        if (!startMessage(DatagramLayout.ROSTERS, 2 + 8 * sums.size())) {
             return false;
         }
-        u8(answer ? 1 : 0);
+        u8(response ? 1 : 0);
         u8(sums.bits());
         for (int i = 0; i < sums.size(); i++) {
             u64(sums.at(i));
@@ -316,7 +311,7 @@ public final class DatagramWriter extends FieldWriter {
     }
 
     private boolean ping(int sequence, long target) {
-        if (!begin(DatagramLayout.PING, 12)) {
+        if (!startMessage(DatagramLayout.PING, 12)) {
             return false;
         }
         i32(sequence);
@@ -325,7 +320,7 @@ public final class DatagramWriter extends FieldWriter {
     }
 
     private boolean pingRequest(int sequence, long target, Address address) {
-        if (!begin(DatagramLayout.PING_REQUEST, 12 + Address.BYTES)) {
+        if (!startMessage(DatagramLayout.PING_REQUEST, 12 + Address.BYTES)) {
             return false;
         }
         i32(sequence);
@@ -334,9 +329,9 @@ public final class DatagramWriter extends FieldWriter {
         return true;
     }
 
-    /** Appends a message of the agent's second protocol. Returns false if it does not fit. */
+    /** Appends an {@link Message.Extension} message. Returns false if it does not fit. */
     public boolean extension(Bytes body) {
-        if (!begin(DatagramLayout.EXTENSION, 2 + body.length())) {
+        if (!startMessage(DatagramLayout.EXTENSION, 2 + body.length())) {
             return false;
         }
         sized(body);
@@ -344,31 +339,31 @@ public final class DatagramWriter extends FieldWriter {
     }
 
     private boolean numbered(int kind, int number) {
-        if (!begin(kind, 4)) {
+        if (!startMessage(kind, 4)) {
             return false;
         }
         i32(number);
         return true;
     }
 
-    private boolean begin(int kind, int bodyBytes) {
+    private boolean startMessage(int kind, int bodyBytes) {
         if (room() < 1 + bodyBytes) {
             return false;
         }
         bytes[position++] = (byte) kind;
-        tellsRoot |= DatagramLayout.tellsRoot(kind);
+        needsRoot |= DatagramLayout.needsRoot(kind);
         return true;
     }
 
-    /** Returns the context to write beside a message, or null if even an empty datagram has no room for both. */
-    private @Nullable CreationContext beside(int bodyBytes, @Nullable CreationContext context) {
+    /** Returns the context to append to a message, or null if even an empty datagram could not fit both. */
+    private @Nullable CreationContext contextIfFits(int bodyBytes, @Nullable CreationContext context) {
         return context != null && 1 + bodyBytes + CreationContext.BYTES <= capacity() ? context : null;
     }
 
-    private boolean begin(int kind, int bodyBytes, @Nullable CreationContext context) {
+    private boolean startMessage(int kind, int bodyBytes, @Nullable CreationContext context) {
         return context == null
-                ? begin(kind, bodyBytes)
-                : begin(kind | DatagramLayout.TRACED, bodyBytes + CreationContext.BYTES);
+                ? startMessage(kind, bodyBytes)
+                : startMessage(kind | DatagramLayout.TRACED, bodyBytes + CreationContext.BYTES);
     }
 
     private void trace(@Nullable CreationContext context) {
@@ -381,13 +376,13 @@ public final class DatagramWriter extends FieldWriter {
         }
     }
 
-    private void news() {
-        bytes[start + DatagramLayout.FLAGS_AT] |= DatagramLayout.NEWS;
+    private void flagUpdates() {
+        bytes[start + DatagramLayout.FLAGS_AT] |= DatagramLayout.UPDATES;
     }
 
     private void part(Bytes part) {
         sized(part);
         carriesEntries = true;
-        news();
+        flagUpdates();
     }
 }

@@ -4,11 +4,11 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 import java.nio.charset.StandardCharsets;
 
-/** Writes fields one after another into a buffer. The caller makes sure that they fit. {@link Cursor} reads them. */
+/** Writes fields to a buffer in sequence, without bounds checks of its own. The counterpart of {@link Cursor}. */
 abstract class FieldWriter {
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
-    byte[] bytes = NOTHING;
+    byte[] bytes = EMPTY;
     int position;
 
     final void u8(int value) {
@@ -42,17 +42,17 @@ abstract class FieldWriter {
     }
 
     static byte[] utf8(String text) {
-        return text.isEmpty() ? NOTHING : text.getBytes(StandardCharsets.UTF_8);
+        return text.isEmpty() ? EMPTY : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Writes a text of at most 255 bytes, with its length before it. */
+    /** Writes a string of at most 255 bytes, prefixed with a one-byte length. */
     final void text(byte[] text) {
         u8(text.length);
         System.arraycopy(text, 0, bytes, position, text.length);
         position += text.length;
     }
 
-    /** Writes bytes with their length before them. */
+    /** Writes bytes, prefixed with a two-byte length. */
     final void sized(Bytes content) {
         u16(content.length());
         content.copyTo(bytes, position);

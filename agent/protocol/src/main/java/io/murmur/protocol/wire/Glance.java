@@ -4,8 +4,9 @@ import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.roster.Address;
 
 /**
- * What a host can see of a datagram without reading it. A receiver with too much to do answers probes before it takes entries, or
- * it would count as dead. Everything else keeps its order, since a late answer to a digest tells the sender to slow down.
+ * Classifies a datagram without parsing it. An overloaded receiver must handle probes before entries, or it would be
+ * declared dead. Everything else stays in order, because a late response to a digest is the sender's back-pressure
+ * signal.
  */
 public final class Glance {
     private static final int CLAIM_BYTES = 3 * Long.BYTES + Address.BYTES + 1;
@@ -18,7 +19,7 @@ public final class Glance {
         this.end = end;
     }
 
-    /** Returns whether a datagram has a message of a probe, and no entries. For bytes that are no datagram it does not matter. */
+    /** Returns whether a datagram has a probe message and no entries. The result for malformed input is arbitrary. */
     public static boolean probes(byte[] bytes, int offset, int length) {
         return new Glance(bytes, offset + length).findsProbe(offset + DatagramLayout.HEADER_BYTES);
     }
@@ -37,7 +38,7 @@ public final class Glance {
         return found;
     }
 
-    /** Returns the length of a message's fields; negative if it carries an entry, or if there is no such message. */
+    /** Returns the length of a message's fields; negative if it carries a payload or its kind is unknown. */
     private int fields(int kind, int at) {
         return switch (kind) {
             case DatagramLayout.DIGEST,
@@ -50,7 +51,7 @@ public final class Glance {
             case DatagramLayout.OFFER -> 3 * Long.BYTES;
             case DatagramLayout.FETCH -> Hash.BYTES + Integer.BYTES;
             case DatagramLayout.NODES -> 1 + Long.BYTES + Children.COUNT * Long.BYTES;
-            case DatagramLayout.LEAVES -> 2 + Long.BYTES + u8(at + 1 + Long.BYTES) * Stamps.WIDTH * Long.BYTES;
+            case DatagramLayout.LEAVES -> 2 + Long.BYTES + u8(at + 1 + Long.BYTES) * LeafSummaries.WIDTH * Long.BYTES;
             case DatagramLayout.ROSTERS -> 2 + (Long.BYTES << (u8(at + 1) & 0x7));
             case DatagramLayout.JOIN, DatagramLayout.UPDATE, DatagramLayout.KNOWN -> claim(at);
             case DatagramLayout.EXTENSION -> 2 + (u8(at) << Byte.SIZE | u8(at + 1));

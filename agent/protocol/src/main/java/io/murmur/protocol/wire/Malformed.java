@@ -1,20 +1,20 @@
 package io.murmur.protocol.wire;
 
-/** Why bytes are not a datagram of this protocol. */
+/** Why a datagram is malformed. */
 public enum Malformed {
     /** The datagram is shorter than the header. */
     SHORT,
-    /** The datagram has another protocol version. */
+    /** The protocol version is unsupported. */
     VERSION,
     /** The header's flags are unknown, or do not match the messages. */
     FLAGS,
     /** A message is of an unknown kind. */
     KIND,
-    /** A message ends after the datagram does. */
+    /** A message extends beyond the end of the datagram. */
     TRUNCATED,
-    /** A field is out of its range. */
+    /** A field is out of range. */
     RANGE,
-    /** A text is not UTF-8, or not in its shortest form. */
+    /** A string is not canonical UTF-8, or is not a valid zone. */
     TEXT,
     /** An entry is malformed. */
     ENTRY

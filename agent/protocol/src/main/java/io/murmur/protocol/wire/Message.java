@@ -12,19 +12,19 @@ public sealed interface Message {
 
     // --- push-pull -------------------------------------------------------------------------------------------------
 
-    /** "Compare your state with the digests in my header, and answer." It opens an exchange, numbered by its sender. */
+    /** Opens an exchange: the receiver compares its root with the one in the header. The sender picks the number. */
     record Digest(int exchange) implements Message {}
 
-    /** The answer to {@link Digest} if the states are equal. */
+    /** The response to a {@link Digest} if the roots match. */
     record Same(int exchange) implements Message {}
 
-    /** The answer to {@link Digest} if the states differ. The header holds the digests of the agent that answers. */
+    /** The response to a {@link Digest} if the roots differ. The header carries the responder's root. */
     record Differs(int exchange) implements Message {}
 
     /**
-     * A whole entry.
+     * A complete entry.
      *
-     * @param hops how many agents it passed since its writer, 0..255, where 255 stands for more
+     * @param hops the number of hops from its writer, 0..254, or 255 if unknown
      * @param context the creation context, or null
      */
     record Push(int hops, Entry entry, @Nullable CreationContext context) implements Message {
@@ -34,30 +34,30 @@ public sealed interface Message {
     }
 
     /**
-     * "I hold this and you may ask for it."
+     * Advertises an entry, which the receiver may request with a {@link Want}.
      *
-     * @param key the first 64 bits of the key's hash
-     * @param version the entry's stamp
+     * @param key the first 64 bits of the entry's trie position
+     * @param version the entry's version
      * @param owner the entry's owner
      */
     record Offer(long key, long version, long owner) implements Message {}
 
     /**
-     * "Send me this entry."
+     * Requests an entry.
      *
-     * @param key the first 64 bits of the key's hash
-     * @param offset the first byte wanted of its encoding; 0 for all of it, more to go on with fragments
+     * @param key the first 64 bits of the entry's trie position
+     * @param offset the first byte needed of its encoding: 0 for a new request, more to continue with fragments
      */
     record Want(long key, int offset) implements Message {}
 
     /**
-     * A part of an entry that is longer than a datagram.
+     * A part of an entry that does not fit in a datagram.
      *
-     * @param key the first 64 bits of the key's hash
-     * @param version the entry's version, so that parts of two versions never mix
-     * @param total the length of the whole encoding in bytes
-     * @param offset where this part begins
-     * @param context the creation context, or null; only with the part that begins at 0
+     * @param key the first 64 bits of the entry's trie position
+     * @param version the entry's version, so that parts of different versions are never combined
+     * @param total the length of the entire encoding, in bytes
+     * @param offset the offset of this part
+     * @param context the creation context, or null; only at offset 0
      */
     record Fragment(
             long key,
@@ -72,64 +72,66 @@ public sealed interface Message {
     }
 
     /**
-     * The sixteen subtrees below one place of the sender's Merkle trie.
+     * The hashes of the sixteen subtrees below one node of the sender's Merkle trie.
      *
-     * @param depth the number of leading key bits that name the place, a multiple of 4 in 0..56
-     * @param path those bits, left-aligned; the others are 0
+     * @param depth the length of the node's path in bits, a multiple of 4 in 0..56
+     * @param path those bits, left-aligned; the rest are 0
      */
     record Nodes(int depth, long path, Children children) implements Message {}
 
-    /** All entries that the sender holds below one place of its trie. The place is given as in {@link Nodes}. */
-    record Leaves(int depth, long path, Stamps stamps) implements Message {}
+    /** Lists the sender's entries below one trie node, which is addressed as in {@link Nodes}. */
+    record Leaves(int depth, long path, LeafSummaries stamps) implements Message {}
 
-    /** "Send me a part of the content with this hash", for values that travel by reference. */
+    /** Requests a large value by its hash, starting at an offset. */
     record Fetch(Hash content, int offset) implements Message {}
 
     /**
-     * A part of a content. If {@code total} is 0, the sender does not have it.
+     * A part of a large value. A {@code total} of 0 means that the sender does not have it.
      *
-     * @param total the length of the whole content in bytes
-     * @param offset where this part begins
+     * @param total the length of the entire value, in bytes
+     * @param offset the offset of this part
      */
     record Chunk(Hash content, int total, int offset, Bytes part) implements Message {}
 
     // --- membership ------------------------------------------------------------------------------------------------
 
-    /** "I want to become a member. This is my address. Tell me the others." */
+    /** Requests membership. The receiver responds with the members that it knows. */
     record Join(Member self) implements Message {}
 
     /**
      * A claim about a member.
      *
-     * @param source the agent that made the claim: an accuser, or the member itself
+     * @param source the agent that made the claim: an accuser, or the member itself; for a dead member, the time of
+     *     death
      */
     record Update(Member member, long source) implements Message {}
 
     /**
-     * What the sender believes of a member. It answers an agent that does not know the member, and is not passed on.
+     * An entry of the sender's roster, sent in response to a join or a roster comparison. An alive one is not gossiped
+     * on.
      */
     record Known(Member member) implements Message {}
 
     /**
-     * The sums of the sender's roster, to find where two rosters differ.
+     * The bucket checksums of the sender's roster, used to locate differences.
      *
-     * @param answer whether this answers the other side's sums, so that it needs no answer itself
+     * @param response whether this responds to the peer's checksums, and so needs no checksums in return
      */
-    record Rosters(boolean answer, Sums sums) implements Message {}
+    record Rosters(boolean response, Sums sums) implements Message {}
 
-    /** A probe of SWIM. It names its target, so that an agent that took over an address does not answer for another. */
+    /** A SWIM probe. It names its target, so that an agent that reuses an address does not ack for its predecessor. */
     record Ping(int sequence, long target) implements Message {}
 
     record Ack(int sequence) implements Message {}
 
-    /** The answer of a relay if the target has not answered it in time (Lifeguard). */
+    /** A relay's response if the target did not ack in time (Lifeguard). */
     record Nack(int sequence) implements Message {}
 
-    /** "Probe this member for me." */
+    /** SWIM's ping-req: asks the receiver to probe a member on the sender's behalf. */
     record PingRequest(int sequence, long target, Address address) implements Message {}
 
-    // --- a second protocol -----------------------------------------------------------------------------------------
+    // --- extension -------------------------------------------------------------------------------------------------
 
-    /** A message of the agent's second protocol: 1 to 65,535 bytes that mean nothing here. */
+    /** An opaque message of the protocol extension, 1 to 65,535 bytes. */
     record Extension(Bytes body) implements Message {}
 }

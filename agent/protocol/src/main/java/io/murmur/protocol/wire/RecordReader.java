@@ -9,37 +9,37 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link RecordWriter} wrote. A flaw does not stop the reading: what follows it reads as 0 or as empty, and
- * {@link #isWhole} tells in the end.
+ * Reads what {@link RecordWriter} wrote. Errors are sticky rather than thrown: after one, every field reads as 0 or
+ * empty. The caller checks {@link #isWhole} at the end.
  */
 public final class RecordReader {
     private final byte[] bytes;
     private int position;
-    private boolean flawed;
+    private boolean failed;
 
     public RecordReader(Bytes bytes) {
         this.bytes = bytes.toArray();
     }
 
-    /** Returns whether every field was there and sound, and nothing is left. */
+    /** Returns whether every field was present and valid, and no bytes remain. */
     public boolean isWhole() {
-        return !flawed && position == bytes.length;
+        return !failed && position == bytes.length;
     }
 
-    /** Notes a flaw unless this holds. */
-    public void check(boolean sound) {
-        flawed |= !sound;
+    /** Records an error unless the condition is true. */
+    public void check(boolean condition) {
+        failed |= !condition;
     }
 
-    /** Returns a value that was looked up; another one, and a flaw, if it was not found. */
-    public <T> T known(@Nullable T found, T otherwise) {
+    /** Returns the result of a look-up. If it is null, records an error and returns the fallback. */
+    public <T> T known(@Nullable T found, T fallback) {
         check(found != null);
-        return found == null ? otherwise : found;
+        return found == null ? fallback : found;
     }
 
     private boolean has(int size) {
         check(size >= 0 && bytes.length - position >= size);
-        return !flawed;
+        return !failed;
     }
 
     private long number(int size) {
@@ -77,7 +77,7 @@ public final class RecordReader {
         return Hash.read(bytes, position - Hash.BYTES);
     }
 
-    /** Reads so many bytes. */
+    /** Reads {@code length} bytes. */
     public Bytes bytes(int length) {
         if (!has(length)) {
             return Bytes.NONE;
@@ -86,14 +86,14 @@ public final class RecordReader {
         return Bytes.copyOf(bytes, position - length, length);
     }
 
-    /** Reads bytes with their length before them. More than the most are a flaw. */
+    /** Reads length-prefixed bytes. More than {@code lengthMax} is an error. */
     public Bytes sized(int lengthMax) {
         int length = u16();
         check(length <= lengthMax);
-        return flawed ? Bytes.NONE : bytes(length);
+        return failed ? Bytes.NONE : bytes(length);
     }
 
-    /** Reads a text with its length before it. More bytes than the most are a flaw, and so is what is no UTF-8. */
+    /** Reads a length-prefixed string. More than {@code bytesMax} bytes, or invalid UTF-8, is an error. */
     public String text(int bytesMax) {
         byte[] utf8 = sized(bytesMax).toArray();
         String text = new String(utf8, StandardCharsets.UTF_8);
@@ -101,24 +101,24 @@ public final class RecordReader {
         return text;
     }
 
-    /** Reads a set of numbers below {@code size}, one bit each. */
+    /** Reads a fixed-size bit set of {@code size} bits. */
     public BitSet bits(int size) {
         BitSet bits = BitSet.valueOf(bytes((size + 7) / 8).toArray());
         check(bits.length() <= size);
         return bits;
     }
 
-    /** Reads a set of numbers below {@code size} that has its length before it. Its last byte is never zero. */
+    /** Reads a length-prefixed bit set of up to {@code size} bits. A trailing zero byte is an error. */
     public BitSet set(int size) {
         byte[] bits = sized((size + 7) / 8).toArray();
         check(bits.length == 0 || bits[bits.length - 1] != 0);
         return BitSet.valueOf(bits);
     }
 
-    /** Reads so many items, or none behind a flaw. */
+    /** Reads {@code size} items, stopping at the first error. */
     public <T> List<T> list(int size, Function<RecordReader, T> item) {
         List<T> items = new ArrayList<>();
-        for (int i = 0; i < size && !flawed; i++) {
+        for (int i = 0; i < size && !failed; i++) {
             items.add(item.apply(this));
         }
         return List.copyOf(items);

@@ -5,20 +5,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/** Writes fields one behind the other, numbers with their highest byte first. {@link RecordReader} reads them. */
+/** Writes big-endian fields to a growing buffer. {@link RecordReader} reads them. */
 public final class RecordWriter {
     private byte[] bytes = new byte[256];
     private int length;
 
     private RecordWriter number(long value, int size) {
-        room(size);
+        ensureCapacity(size);
         for (int i = size - 1; i >= 0; i--) {
             bytes[length++] = (byte) (value >>> (8 * i));
         }
         return this;
     }
 
-    private void room(int size) {
+    private void ensureCapacity(int size) {
         if (bytes.length - length < size) {
             bytes = Arrays.copyOf(bytes, 2 * bytes.length + size);
         }
@@ -41,35 +41,35 @@ public final class RecordWriter {
     }
 
     public RecordWriter hash(Hash hash) {
-        room(Hash.BYTES);
+        ensureCapacity(Hash.BYTES);
         hash.write(bytes, length);
         length += Hash.BYTES;
         return this;
     }
 
     public RecordWriter bytes(Bytes more) {
-        room(more.length());
+        ensureCapacity(more.length());
         more.copyTo(bytes, length);
         length += more.length();
         return this;
     }
 
-    /** Writes bytes with their length before them, at most 65,535. */
+    /** Writes up to 65,535 bytes, prefixed with their length. */
     public RecordWriter sized(Bytes more) {
         return u16(more.length()).bytes(more);
     }
 
-    /** Writes a text with its length before it. */
+    /** Writes a length-prefixed UTF-8 string. */
     public RecordWriter text(String text) {
         return sized(Bytes.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Writes a set of numbers below {@code size}, one bit each. */
+    /** Writes a fixed-size bit set of {@code size} bits. */
     public RecordWriter bits(BitSet bits, int size) {
         return bytes(Bytes.of(Arrays.copyOf(bits.toByteArray(), (size + 7) / 8)));
     }
 
-    /** Writes a set of numbers with its length before it, as short as it can be. */
+    /** Writes a length-prefixed bit set, without trailing zero bytes. */
     public RecordWriter set(BitSet bits) {
         return sized(Bytes.of(bits.toByteArray()));
     }

@@ -4,11 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the text in datagrams. */
+/** A strict UTF-8 decoder. */
 final class Utf8 {
     private Utf8() {}
 
-    /** Returns the text in these bytes, or null if they are not the shortest UTF-8 form of one. */
+    /** Decodes the bytes, or returns null unless they are canonical UTF-8. */
     static @Nullable String decode(byte[] bytes, int offset, int length) {
         String text = new String(bytes, offset, length, StandardCharsets.UTF_8);
         byte[] canonical = text.getBytes(StandardCharsets.UTF_8);

@@ -18,14 +18,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Checks what happens to writes if an agent's wall clock is wrong, or is set. */
+/** Checks writes when an agent's wall clock is wrong or is stepped. */
 class ClocksTest {
     private static final long LONG = 60 * SECOND;
 
     private final Swarm swarm = Swarm.of(2, Settings.lan(), 5);
 
     @Test
-    void anAgentWhoseClockIsSlowTakesPartAndSaysSo() {
+    void anAgentWithASlowClockKeepsWorkingAndReportsTheSkew() {
         swarm.tellTime();
         int late = join(-120 * SECOND);
         swarm.run(5 * SECOND);
@@ -35,14 +35,14 @@ class ClocksTest {
         swarm.put(late, "shape", "oval");
         swarm.run(2 * SECOND);
         assertEverywhere("shape", "oval");
-        assertEquals(List.of(late), whoDiffers());
+        assertEquals(List.of(late), skewedAgents());
         swarm.clock(late, 0);
         swarm.run(5 * SECOND);
-        assertEquals(List.of(), whoDiffers());
+        assertEquals(List.of(), skewedAgents());
     }
 
     @Test
-    void whatAFastClockStampedNeverReturnsOverLaterWrites() {
+    void versionsFromAFastClockNeverOverrideLaterWrites() {
         swarm.tellTime();
         int early = join(40 * SECOND);
         swarm.put(early, "color", "green");
@@ -63,7 +63,7 @@ class ClocksTest {
     }
 
     @Test
-    void anAgentThatStampedAheadWritesForAllAfterItsRestart() {
+    void anAgentCorrectsFutureVersionsAfterARestart() {
         swarm.tellTime();
         int early = swarm.join();
         swarm.clock(early, 3_600 * SECOND);
@@ -88,7 +88,7 @@ class ClocksTest {
         swarm.put(owner, "color", "green");
         swarm.run(2 * SECOND);
         setAllClocks(swarm.size(), 0);
-        swarm.run(2 * SECOND); // nobody has corrected its versions yet
+        swarm.run(2 * SECOND); // no agent has corrected its versions yet
         swarm.crash(owner);
         assertTrue(swarm.until(() -> value(0, "kept") == null, LONG), "dropped while its owner seems live");
         swarm.put(0, "color", "blue");
@@ -114,19 +114,19 @@ class ClocksTest {
     }
 
     @Test
-    void oneMemberWithAWrongClockConvincesNobody() {
+    void oneWrongClockDoesNotShiftTheOthers() {
         swarm.tellTime();
         int wrong = join(-3_600 * SECOND);
         swarm.run(LONG);
-        assertEquals(List.of(wrong), whoDiffers());
+        assertEquals(List.of(wrong), skewedAgents());
     }
 
     @Test
-    void twoAgentsCannotTellWhichClockIsWrongAndBothSaySo() {
+    void twoAgentsWithDifferentClocksBothReportSkew() {
         swarm.tellTime();
         swarm.clock(1, 30 * SECOND);
         swarm.run(5 * SECOND);
-        assertEquals(List.of(0, 1), whoDiffers().stream().sorted().toList());
+        assertEquals(List.of(0, 1), skewedAgents().stream().sorted().toList());
         for (int writer = 0; writer < 2; writer++) {
             swarm.put(writer, "key", "by " + writer);
             swarm.run(SECOND);
@@ -135,13 +135,13 @@ class ClocksTest {
     }
 
     @Test
-    void writesAreRefusedWhereOnlyVersionsTellThatTheClockIsSlow() {
+    void rejectsWritesWhenOnlyVersionsShowThatTheClockIsSlow() {
         int late = join(-120 * SECOND);
         swarm.run(SECOND);
         swarm.put(0, "a", "1");
         swarm.put(1, "b", "2");
         swarm.run(10 * SECOND);
-        assertEquals(List.of(late), whoDiffers());
+        assertEquals(List.of(late), skewedAgents());
         assertEquals(new Outcome.Refused(Refusal.CLOCK), swarm.put(late, "a", "3"));
         assertTrue(swarm.put(late, "own", Swarm.bytes("4"), Scope.AGENT) instanceof Outcome.Written);
         swarm.clock(late, 0);
@@ -181,8 +181,8 @@ class ClocksTest {
         return index;
     }
 
-    /** Returns the agents that last reported that their clock differs, in the order of their reports. */
-    private List<Integer> whoDiffers() {
+    /** Returns the agents whose latest report is that their clock is skewed. */
+    private List<Integer> skewedAgents() {
         LinkedHashMap<Integer, ClockChange> last = new LinkedHashMap<>();
         swarm.chronicle().observations().forEach(seen -> {
             if (seen.event() instanceof ClockChanged(ClockChange change, long _) && change.compares()) {

@@ -10,9 +10,9 @@ import io.murmur.protocol.testing.Swarm;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that equal inputs lead to equal outputs: every byte sent and every event observed. */
+/** Checks that equal inputs produce equal outputs: every byte sent and every event reported. */
 class DeterminismTest {
-    private static List<Object> life(long seed) {
+    private static List<Object> run(long seed) {
         Swarm swarm = Swarm.of(12, Settings.lan(), seed);
         swarm.join(0, 1);
         swarm.network().loss(0.1);
@@ -34,13 +34,13 @@ class DeterminismTest {
 
     @Test
     void theSameInputsGiveTheSameDatagramsAndEvents() {
-        List<Object> first = life(1);
+        List<Object> first = run(1);
         assertTrue(first.size() > 10_000, first.size() + " lines");
-        assertEquals(first, life(1));
+        assertEquals(first, run(1));
     }
 
     @Test
-    void anotherSeedGivesAnotherLife() {
-        assertNotEquals(life(1), life(2));
+    void aDifferentSeedGivesADifferentRun() {
+        assertNotEquals(run(1), run(2));
     }
 }

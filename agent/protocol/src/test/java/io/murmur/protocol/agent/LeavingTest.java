@@ -8,15 +8,15 @@ import io.murmur.protocol.host.Lifecycle;
 import io.murmur.protocol.testing.Rig;
 import org.junit.jupiter.api.Test;
 
-/** Checks how long an agent stays after it has said that it leaves. */
+/** Checks how long an agent stays up after it announces that it is leaving. */
 class LeavingTest {
     private static final Settings SETTINGS = Settings.lan();
 
-    private boolean missed = true;
+    private boolean needed = true;
     private final Rig rig = new Rig(8, SETTINGS, _ -> new Extension() {
         @Override
         public boolean mayStop() {
-            return !missed;
+            return !needed;
         }
     });
 
@@ -32,22 +32,22 @@ class LeavingTest {
     }
 
     @Test
-    void whomNobodyNeedsIsGoneWhenTheTimeToLeaveIsOver() {
-        missed = false;
+    void stopsAfterOneLeavePeriodIfNotNeeded() {
+        needed = false;
         isLeavingUntil(SETTINGS.leaveNanos());
         assertEquals(Lifecycle.LEFT, rig.agent().lifecycle());
     }
 
     @Test
-    void whoIsNeededStaysAndIsGoneSoonAfterOthersManage() {
+    void staysUpWhileNeededAndThenStops() {
         isLeavingUntil(3 * SETTINGS.leaveNanos());
-        missed = false;
+        needed = false;
         isLeavingUntil(SETTINGS.leaveNanos());
         assertEquals(Lifecycle.LEFT, rig.agent().lifecycle());
     }
 
     @Test
-    void whoIsNeededForEverIsGoneInTheEnd() {
+    void stopsAfterTheLastLeavePeriodEvenIfStillNeeded() {
         assertTrue(Agent.LEAVE_ATTEMPTS > 1);
         isLeavingUntil(Agent.LEAVE_ATTEMPTS * SETTINGS.leaveNanos());
         assertEquals(Lifecycle.LEFT, rig.agent().lifecycle());

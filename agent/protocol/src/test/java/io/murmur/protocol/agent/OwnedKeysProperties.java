@@ -28,13 +28,13 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
-/** Checks what a swarm makes of keys that only some agents may write. */
+/** Checks that a swarm enforces the writers of owned keys. */
 class OwnedKeysProperties {
     static final int AGENTS = 6;
 
-    /** Agents that may not write try it by their own agent, and by datagrams that no honest agent would send. */
+    /** Unauthorised agents try both a local write and a forged datagram. */
     @Property(tries = 40)
-    void whatTheWritersWroteLastIsHeldByAllWhateverOthersTry(
+    void allAgentsConvergeOnTheLastAuthorisedWrite(
             @ForAll long seed,
             @ForAll @IntRange(min = 1, max = AGENTS - 1) int writers,
             @ForAll @Size(min = 1, max = 12) List<@IntRange(max = AGENTS - 1) Integer> attempts) {
@@ -62,7 +62,7 @@ class OwnedKeysProperties {
         }
     }
 
-    /** The entry has a genuine seal, and a version that would win for seconds. */
+    /** The entry has a valid seal, and a version that would win for several seconds. */
     private static void intrude(Swarm swarm, int intruder, byte[] key) {
         long id = Swarm.member(intruder).id();
         Origin origin = new Origin(Version.of(swarm.nowNanos() / MILLI + 5_000, 0), id, Scope.SWARM);
@@ -73,9 +73,9 @@ class OwnedKeysProperties {
         }
     }
 
-    /** An agent whose clock was ahead stamps again what it holds, but nobody would take another agent's key from it. */
+    /** An agent whose clock was ahead rewrites its entries, but peers would reject its copy of another agent's key. */
     @Example
-    void anAgentDoesNotWriteAgainWhatBelongsToOthers() {
+    void versionRepairDoesNotRewriteKeysOwnedByOthers() {
         Swarm swarm = Swarm.of(2, Settings.lan(), 5);
         swarm.tellTime();
         int early = swarm.join();

@@ -28,10 +28,7 @@ import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.RandomGenerator;
 
-/**
- * Gives an agent a million inputs of every kind, hostile ones among them. It must not throw, hang or use unbounded
- * memory.
- */
+/** Feeds an agent a million inputs of every kind, some hostile. It must not throw, hang or use unbounded memory. */
 class RobustnessTest {
     private static final long SEED = 20_260_102;
     private static final int COUNT = 1_000_000;
@@ -101,7 +98,7 @@ class RobustnessTest {
         }
     }
 
-    /** Returns a well-formed datagram of a member, about entries that the agent holds. */
+    /** Returns a well-formed datagram from a member, about keys that the agent stores. */
     private Datagram hostile(Rig rig) {
         int about = random.nextInt(8);
         Entry entry =
@@ -146,7 +143,7 @@ class RobustnessTest {
     }
 
     @Example
-    void aDatagramOfNothingIsRefusedAndSaidToBe() {
+    void rejectsAndReportsAnEmptyDatagram() {
         Rig rig = new Rig(2, settings());
         rig.hear(1, new byte[0]);
         assertEquals(1, rig.events(Event.DatagramRefused.class).size());

@@ -27,7 +27,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.jspecify.annotations.NullMarked;
 
-/** Checks which agents are chosen. */
+/** Checks which agents are selected. */
 @NullMarked
 class ChoiceProperties {
     private static final Map<Criterion, Integer> BY_BOTH = Map.of(Criterion.LOAD, 2, Criterion.LATENCY, 1);
@@ -62,15 +62,15 @@ class ChoiceProperties {
             @ForAll Random random, @ForAll @IntRange(min = 1, max = 40) int count, @ForAll boolean apart) {
         List<Member> members = members(60, 4);
         Map<Long, AgentCondition> conditions = conditions(members, random);
-        ChoiceWish wish = new ChoiceWish(count, BY_BOTH, apart, "job");
-        List<Long> chosen = ids(AgentChoice.of(members, conditions::get, wish));
+        ChoiceWish request = new ChoiceWish(count, BY_BOTH, apart, "job");
+        List<Long> chosen = ids(AgentChoice.of(members, conditions::get, request));
         Collections.shuffle(members, random);
-        assertEquals(chosen, ids(AgentChoice.of(members, new HashMap<>(conditions)::get, wish)));
+        assertEquals(chosen, ids(AgentChoice.of(members, new HashMap<>(conditions)::get, request)));
         assertEquals(count, new HashSet<>(chosen).size());
     }
 
     @Property(tries = 200)
-    void nobodyBetterIsLeftOut(@ForAll Random random, @ForAll @IntRange(min = 1, max = 59) int count) {
+    void selectsTheHighestScores(@ForAll Random random, @ForAll @IntRange(min = 1, max = 59) int count) {
         List<Member> members = members(60, 4);
         Map<Long, AgentCondition> conditions = conditions(members, random);
         List<RankedAgent> all = AgentChoice.of(members, conditions::get, new ChoiceWish(60, BY_BOTH, false, ""));
@@ -80,7 +80,7 @@ class ChoiceProperties {
     }
 
     @Property(tries = 200)
-    void thoseApartAreSpreadEvenlyOverRegions(@ForAll Random random, @ForAll @IntRange(min = 1, max = 15) int each) {
+    void zoneSpreadingIsEvenAcrossRegions(@ForAll Random random, @ForAll @IntRange(min = 1, max = 15) int each) {
         List<Member> members = members(60, 4);
         List<RankedAgent> chosen =
                 AgentChoice.of(members, conditions(members, random)::get, new ChoiceWish(4 * each, BY_BOTH, true, ""));
@@ -91,15 +91,15 @@ class ChoiceProperties {
     }
 
     @Property(tries = 100)
-    void anAgentThatGoesMovesNoOtherTask(@ForAll @IntRange(min = 0, max = 59) int gone) {
+    void removingAnAgentMovesOnlyItsOwnTasks(@ForAll @IntRange(min = 0, max = 59) int gone) {
         List<Member> members = members(60, 4);
         int moved = 0;
         for (int job = 0; job < 50; job++) {
-            ChoiceWish wish = new ChoiceWish(1, Map.of(), false, "job-" + job);
-            long before = ids(AgentChoice.of(members, _ -> null, wish)).getFirst();
+            ChoiceWish request = new ChoiceWish(1, Map.of(), false, "job-" + job);
+            long before = ids(AgentChoice.of(members, _ -> null, request)).getFirst();
             List<Member> left = new ArrayList<>(members);
             long missing = left.remove(gone).id();
-            long after = ids(AgentChoice.of(left, _ -> null, wish)).getFirst();
+            long after = ids(AgentChoice.of(left, _ -> null, request)).getFirst();
             assertTrue(before == after || before == missing);
             moved += before == after ? 0 : 1;
         }
@@ -107,32 +107,34 @@ class ChoiceProperties {
     }
 
     @Example
-    void theScoresSayWhy() {
+    void reportsTheScoreOfEachCriterion() {
         List<Member> members = List.of(member(1, ""), member(2, ""), member(3, ""));
         Map<Long, AgentCondition> conditions =
                 Map.of(1L, AgentCondition.of(0.5, 1_000_000), 2L, AgentCondition.of(0.0, 16_000_000));
-        ChoiceWish wish = new ChoiceWish(3, BY_BOTH, false, "");
-        List<RankedAgent> chosen = AgentChoice.of(members, conditions::get, wish);
+        ChoiceWish request = new ChoiceWish(3, BY_BOTH, false, "");
+        List<RankedAgent> chosen = AgentChoice.of(members, conditions::get, request);
         assertEquals(List.of(2L, 1L, 3L), ids(chosen));
         assertEquals(
                 Map.of(Criterion.LOAD, 750, Criterion.LATENCY, 750),
-                chosen.get(1).scores(wish));
+                chosen.get(1).scores(request));
         assertEquals(750, chosen.get(1).score());
         assertEquals(0, chosen.get(2).score());
         assertEquals(
-                1, AgentChoice.of(members.subList(0, 1), conditions::get, wish).size());
+                1,
+                AgentChoice.of(members.subList(0, 1), conditions::get, request).size());
     }
 
     @Example
-    void anEntrySaysHowItsAgentIs() {
+    void aConditionRoundTripsThroughItsEntry() {
         Hasher hasher = new Hasher();
         Writer agent = new Writer(77, 8);
         AgentCondition condition = new AgentCondition(3, 4);
-        Entry told = Entry.put(new Origin(9, 77, Scope.SWARM), AgentCondition.key(agent), condition.encode(), hasher);
+        Entry published =
+                Entry.put(new Origin(9, 77, Scope.SWARM), AgentCondition.key(agent), condition.encode(), hasher);
         Entry other = Entry.put(new Origin(9, 78, Scope.SWARM), new byte[] {1}, condition.encode(), hasher);
         Entry broken = Entry.put(
                 new Origin(9, 79, Scope.SWARM), AgentCondition.key(new Writer(79, 8)), new byte[] {99, 1}, hasher);
-        assertEquals(condition, AgentCondition.read(told));
+        assertEquals(condition, AgentCondition.read(published));
         assertNull(AgentCondition.read(broken));
         assertNull(AgentCondition.read(other));
         assertTrue(!condition.isNews(new AgentCondition(4, 5)) && condition.isNews(new AgentCondition(5, 4)));

@@ -1,4 +1,4 @@
-/** Tests of keys that end by themselves. */
+/** Tests of expiring keys. */
 @NullMarked
 package io.murmur.protocol.ending;
 

@@ -27,10 +27,10 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/** What an agent writes for its events, and what others read of it. */
+/** Checks how events are published to the ring, and which of them a recipient reads. */
 @NullMarked
 class EventRingTest {
-    private static final long REST = 2_000;
+    private static final long HOLD = 2_000;
     private static final Writer AGENT = new Writer(0x1122334455667788L, 9);
     private static final Member READER =
             new Member(5, new Address(0, 1, 7946), 0, Status.ALIVE, "reader", new Zone("eu/1a/rack-7"));
@@ -50,31 +50,31 @@ class EventRingTest {
     }
 
     @Test
-    void eachPlaceRestsBeforeItIsWrittenAgain() {
+    void aSlotIsNotOverwrittenWithinItsHoldTime() {
         Set<Bytes> keys = new HashSet<>();
         for (int i = 0; i < EventRing.PLACES; i++) {
-            EventRing.Turn turn = EventRing.next(state, AGENT, 1_000, REST, hasher);
-            assertTrue(turn.waitMillis() <= 0);
-            keys.add(turn.key());
-            write(turn.key().toArray(), 1_000 + i, event("").encode());
+            EventRing.Turn slot = EventRing.next(state, AGENT, 1_000, HOLD, hasher);
+            assertTrue(slot.waitMillis() <= 0);
+            keys.add(slot.key());
+            write(slot.key().toArray(), 1_000 + i, event("").encode());
         }
         assertEquals(EventRing.PLACES, keys.size());
-        EventRing.Turn full = EventRing.next(state, AGENT, 1_500, REST, hasher);
+        EventRing.Turn full = EventRing.next(state, AGENT, 1_500, HOLD, hasher);
         assertEquals(1_500, full.waitMillis());
-        EventRing.Turn next = EventRing.next(state, AGENT, 1_000 + REST, REST, hasher);
+        EventRing.Turn next = EventRing.next(state, AGENT, 1_000 + HOLD, HOLD, hasher);
         assertTrue(next.waitMillis() <= 0);
         assertTrue(keys.contains(next.key()), "the ring grows");
-        write(next.key().toArray(), 1_000 + REST, event("").encode());
+        write(next.key().toArray(), 1_000 + HOLD, event("").encode());
         assertEquals(EventRing.PLACES, state.size());
-        assertEquals(1, EventRing.next(state, AGENT, 1_000 + REST, REST, hasher).waitMillis());
+        assertEquals(1, EventRing.next(state, AGENT, 1_000 + HOLD, HOLD, hasher).waitMillis());
     }
 
     @Test
-    void aClockThatWasSetBackSilencesNobodyForLonger() {
+    void aBackwardClockStepDoesNotExtendTheHoldTime() {
         for (int i = 0; i < EventRing.PLACES; i++) {
             write(EventRing.key(AGENT, i), 900_000, event("").encode());
         }
-        assertEquals(REST, EventRing.next(state, AGENT, 1_000, REST, hasher).waitMillis());
+        assertEquals(HOLD, EventRing.next(state, AGENT, 1_000, HOLD, hasher).waitMillis());
     }
 
     @Test
@@ -95,18 +95,18 @@ class EventRingTest {
     }
 
     @Test
-    void bytesThatAreNoEventAreNone() {
-        byte[] whole = new SwarmEvent(
+    void malformedEventsDecodeToNull() {
+        byte[] encoded = new SwarmEvent(
                         "uptime", Bytes.NONE, Audience.ALL, new Inquiry(new Address(1, 2, 65_535), 7, 2_000, 3))
                 .encode();
-        SwarmEvent read = SwarmEvent.decode(whole);
+        SwarmEvent read = SwarmEvent.decode(encoded);
         assertNotNull(read);
         assertEquals(new Inquiry(new Address(1, 2, 65_535), 7, 2_000, 3), read.inquiry());
-        for (int length = 0; length < whole.length; length++) {
-            assertNull(SwarmEvent.decode(Arrays.copyOf(whole, length)), "of " + length + " bytes");
+        for (int length = 0; length < encoded.length; length++) {
+            assertNull(SwarmEvent.decode(Arrays.copyOf(encoded, length)), "of " + length + " bytes");
         }
-        whole[0] = 9;
-        assertNull(SwarmEvent.decode(whole));
+        encoded[0] = 9;
+        assertNull(SwarmEvent.decode(encoded));
         assertFalse(SwarmEvent.isName("a\nb"));
         assertFalse(SwarmEvent.isName("ü".repeat(33)));
     }

@@ -14,35 +14,35 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a writer that is too fast is told so, and that accepted writes are never lost. */
+/** Checks that a writer that is too fast gets back-pressure, and that accepted writes are never lost. */
 class BackPressureTest {
     private static final Outcome BUSY = new Outcome.Refused(Refusal.BUSY);
 
     @Test
-    void aWriterThatIsTooFastIsToldToWaitAndNothingAcceptedIsLost() {
+    void aFastWriterGetsBackPressureAndNoAcceptedWriteIsLost() {
         Swarm swarm = Swarm.of(5, Settings.lan(), 21);
         swarm.run(SECOND);
         List<String> accepted = new ArrayList<>();
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 20_000; i++) {
             Outcome outcome = swarm.put(0, "key" + i, "v");
             if (outcome instanceof Outcome.Written) {
                 accepted.add("key" + i);
             } else {
                 assertEquals(BUSY, outcome);
-                refused++;
+                rejected++;
             }
         }
-        assertTrue(refused > 0);
+        assertTrue(rejected > 0);
         assertEquals(
-                refused,
-                swarm.chronicle().count(Event.WriteRefused.class, refusal -> refusal.reason() == Refusal.BUSY));
+                rejected,
+                swarm.chronicle().count(Event.WriteRefused.class, rejection -> rejection.reason() == Refusal.BUSY));
         assertTrue(swarm.until(swarm::agrees, 20 * SECOND));
         assertEquals(accepted.size(), swarm.agent(4).state().size());
         assertTrue(swarm.put(0, "later", "v") instanceof Outcome.Written, "it may write again");
     }
 
-    /** The agent has no peers to tell, so nothing waits. */
+    /** Without peers, no rumours queue up. */
     @Test
     void anAgentAloneIsNeverBusy() {
         Swarm swarm = Swarm.of(1, Settings.lan(), 22);
@@ -55,7 +55,7 @@ class BackPressureTest {
     }
 
     @Test
-    void whatAnAgentWroteAloneReachesWhoeverComes() {
+    void writesMadeWithoutPeersReachALaterMember() {
         Swarm swarm = new Swarm(Settings.lan(), 23);
         swarm.join();
         for (int i = 0; i < 500; i++) {
@@ -67,7 +67,7 @@ class BackPressureTest {
     }
 
     @Test
-    void aFullStateRefusesAndChangesNothing() {
+    void writesBeyondTheLimitsAreRejectedWithoutEffect() {
         Limits tight = new Limits(8, 10, 3, 1_000);
         Settings lan = Settings.lan();
         Swarm swarm =

@@ -11,7 +11,7 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.merkle.Hash;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.testing.Chronicle;
+import io.murmur.protocol.testing.History;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Message;
@@ -26,9 +26,9 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
 
-/** Checks that a value by reference reaches every agent that fetches it, byte for byte, whatever the network does. */
+/** Checks that a large value reaches every agent that fetches it, byte for byte, over an unreliable network. */
 class ContentFetcherProperties {
-    /** Bytes without a pattern that parts could share. */
+    /** Returns random bytes, so that no two parts are equal. */
     static Bytes content(int length, long seed) {
         byte[] bytes = new byte[length];
         new java.util.Random(seed).nextBytes(bytes);
@@ -37,7 +37,7 @@ class ContentFetcherProperties {
 
     private static Hash refer(Swarm swarm, Bytes content) {
         Hash hash = swarm.tools().hasher().value(content.toArray(), 0, content.length());
-        swarm.host(0).keep(hash, content);
+        swarm.host(0).store(hash, content);
         EntryDraft draft = new EntryDraft(
                 Bytes.of(Swarm.bytes("key")), new EntryDraft.LongValue(hash, content.length()), Scope.SWARM);
         swarm.act(0, agent -> agent.write(swarm.nowNanos(), draft, null));
@@ -48,16 +48,17 @@ class ContentFetcherProperties {
         return swarm.chronicle().events(Event.ContentFetched.class).count();
     }
 
-    /** Returns lengths at, just before and just after the ends of parts and windows. */
+    /** Returns lengths at and around part and window boundaries. */
     @Provide
     Arbitrary<Integer> lengths() {
-        Arbitrary<Integer> parts = Arbitraries.of(1, 2, Assembly.WINDOW, Assembly.WINDOW + 1, 2 * Assembly.WINDOW, 40);
+        Arbitrary<Integer> parts =
+                Arbitraries.of(1, 2, Reassembly.WINDOW, Reassembly.WINDOW + 1, 2 * Reassembly.WINDOW, 40);
         return Combinators.combine(parts, Arbitraries.integers().between(-1, 1))
-                .as((count, beside) -> count * Assembly.PART_BYTES + beside);
+                .as((count, delta) -> count * Reassembly.PART_BYTES + delta);
     }
 
     @Property(tries = 60)
-    void everyAgentGetsTheVeryBytesOverABadNetwork(
+    void everyAgentGetsTheExactBytesOverALossyNetwork(
             @ForAll("lengths") int length,
             @ForAll long seed,
             @ForAll @IntRange(min = 2, max = 6) int size,
@@ -69,7 +70,7 @@ class ContentFetcherProperties {
         Hash hash = refer(swarm, content);
         for (int attempt = 0; !swarm.until(() -> fetched(swarm) == size - 1, 60 * SECOND); attempt++) {
             assertTrue(attempt < 5, () -> fetched(swarm) + " have it");
-            fetchAgainWhereItWasGivenUp(swarm);
+            retryFailedFetches(swarm);
         }
         swarm.chronicle()
                 .events(Event.ContentFetched.class)
@@ -77,12 +78,12 @@ class ContentFetcherProperties {
     }
 
     @Example
-    void anAgentThatGivesUpSaysSoAndGetsTheBytesWhenItIsAskedAgain() {
-        everyAgentGetsTheVeryBytesOverABadNetwork(40_000, 2_676_930, 6, 0.21, 0.04);
+    void aFailedFetchIsReportedAndSucceedsOnRetry() {
+        everyAgentGetsTheExactBytesOverALossyNetwork(40_000, 2_676_930, 6, 0.21, 0.04);
     }
 
-    /** A fetch ends after many peers in a row have not answered. A read of the application starts the next one. */
-    private static void fetchAgainWhereItWasGivenUp(Swarm swarm) {
+    /** A fetch fails after many consecutive timeouts. An application read starts the next one. */
+    private static void retryFailedFetches(Swarm swarm) {
         swarm.chronicle().observations().stream()
                 .filter(observed -> observed.event() instanceof Event.ContentMissing)
                 .toList()
@@ -97,15 +98,15 @@ class ContentFetcherProperties {
                                                 swarm.tools().hasher())))));
     }
 
-    /** One of many agents wants a content that only the owner has. */
+    /** One of many agents fetches a value that only the owner has. */
     @Property(tries = 2)
-    void aLongOneArrivesFromItsOwnerAloneOverALossyNetworkThatIsQuiet(
+    void fetchesAValueThatOnlyItsOwnerHasInAQuietLossySwarm(
             @ForAll long seed, @ForAll @DoubleRange(min = 0, max = 0.1) double loss) {
         Swarm swarm = Swarm.of(40, Settings.lan(), seed);
         Bytes content = content((1 << 20) + 1, seed);
         Hash hash = refer(swarm, content);
         swarm.run(60 * SECOND);
-        assertEquals(0, fetched(swarm), "it is too long to be fetched unasked");
+        assertEquals(0, fetched(swarm), "it is too large to be fetched eagerly");
         swarm.network().loss(loss);
         Entry reference = Objects.requireNonNull(swarm.agent(7)
                 .state()
@@ -118,7 +119,7 @@ class ContentFetcherProperties {
     }
 
     @Property(tries = 20)
-    void whoSurvivesTheOwnerHasItForTheOthers(@ForAll("lengths") int length, @ForAll long seed) {
+    void replicasServeAValueAfterItsOwnerCrashes(@ForAll("lengths") int length, @ForAll long seed) {
         Swarm swarm = Swarm.of(6, Settings.lan(), seed);
         swarm.network().only((from, to) -> from != 5 && to != 5);
         Bytes content = content(length, seed);
@@ -129,21 +130,21 @@ class ContentFetcherProperties {
         assertTrue(swarm.until(() -> fetched(swarm) == 5, 120 * SECOND), "the one that was cut off");
     }
 
-    /** Without loss every byte comes once, and the agent asks once for every eight parts. */
+    /** Without loss, every part is sent once, with one request per eight parts. */
     @Property(tries = 30)
     void aGoodNetworkCarriesEveryPartOnce(@ForAll("lengths") int length, @ForAll long seed) {
         Swarm swarm = Swarm.of(2, Settings.lan(), seed);
         refer(swarm, content(length, seed));
         assertTrue(swarm.until(() -> fetched(swarm) == 1, 20 * SECOND));
-        long chunks = said(swarm, Message.Chunk.class);
-        long parts = Math.ceilDiv(length, Assembly.PART_BYTES);
+        long chunks = countSent(swarm, Message.Chunk.class);
+        long parts = Math.ceilDiv(length, Reassembly.PART_BYTES);
         assertEquals(parts, chunks);
-        assertEquals(Math.ceilDiv(parts, Assembly.WINDOW), said(swarm, Message.Fetch.class));
+        assertEquals(Math.ceilDiv(parts, Reassembly.WINDOW), countSent(swarm, Message.Fetch.class));
     }
 
-    private static long said(Swarm swarm, Class<? extends Message> kind) {
+    private static long countSent(Swarm swarm, Class<? extends Message> kind) {
         return swarm.chronicle().sendings().stream()
-                .map(Chronicle.Sending::datagram)
+                .map(History.Transmission::datagram)
                 .flatMap(datagram -> datagram.messages().stream())
                 .filter(kind::isInstance)
                 .count();

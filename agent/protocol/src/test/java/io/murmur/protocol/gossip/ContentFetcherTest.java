@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests one agent that fetches a value by reference. Its peers answer well, badly or not at all. */
+/** Tests one agent that fetches a large value from peers that respond correctly, incorrectly or not at all. */
 class ContentFetcherTest {
-    private static final int PART = Assembly.PART_BYTES;
+    private static final int PART = Reassembly.PART_BYTES;
     private static final int OWNER = 1;
 
     private final Rig rig = new Rig(20, Settings.lan());
@@ -45,23 +45,23 @@ class ContentFetcherTest {
                 Entry.reference(rig.origin(OWNER, 0, Scope.SWARM), key, hash, content.length(), rig.hasher()));
     }
 
-    /** A question for a part of a content, and the peer that it went to. */
-    private record Asked(int peer, int offset) {}
+    /** A fetch request, and the peer that it was sent to. */
+    private record Request(int peer, int offset) {}
 
-    private List<Asked> asked(Bytes content) {
-        return asked(hash(content));
+    private List<Request> requests(Bytes content) {
+        return requests(hash(content));
     }
 
-    private List<Asked> asked(Hash hash) {
-        List<Asked> asked = new ArrayList<>();
+    private List<Request> requests(Hash hash) {
+        List<Request> requests = new ArrayList<>();
         for (RecordingHost.Sent sent : rig.host().takeSent()) {
             for (Message message : sent.messages()) {
                 if (message instanceof Message.Fetch(Hash wanted, int offset) && wanted.equals(hash)) {
-                    asked.add(new Asked(peer(sent.to()), offset));
+                    requests.add(new Request(peer(sent.to()), offset));
                 }
             }
         }
-        return asked;
+        return requests;
     }
 
     private static int peer(Address address) {
@@ -95,17 +95,17 @@ class ContentFetcherTest {
     }
 
     @Test
-    void asksTheOwnerAsSoonAsTheReferenceIsKnownAndIsDoneWhenItHasEveryPart() {
+    void fetchesEagerlyFromTheOwnerAndCompletesWithTheLastPart() {
         Bytes content = content(2 * PART + 500);
         rig.hear(2, new Message.Push(0, reference(content)));
-        assertEquals(List.of(new Asked(OWNER, 0)), asked(content));
+        assertEquals(List.of(new Request(OWNER, 0)), requests(content));
         rig.hear(OWNER, chunk(content, 0), chunk(content, PART));
         assertEquals(List.of(), outcomes());
         rig.hear(OWNER, chunk(content, 2 * PART));
         assertEquals(List.of(new Event.ContentFetched(hash(content), content)), outcomes());
     }
 
-    /** The id is the start of a hash of the key, so a peer cannot give another one. */
+    /** The id is a prefix of the key's hash, so a peer cannot substitute another key. */
     @Test
     void thePublicKeyOfAnAgentIsFetchedByItsId() {
         Bytes key = content(PublicKeyContent.BYTES);
@@ -114,24 +114,24 @@ class ContentFetcherTest {
                 .prefix());
         assertTrue(rig.agent().fetchKey(rig.nowNanos(), name.prefix()));
         Bytes forged = ContentFetcherProperties.content(PublicKeyContent.BYTES, 7);
-        rig.hear(asked(name).getFirst().peer(), chunk(name, forged, 0));
+        rig.hear(requests(name).getFirst().peer(), chunk(name, forged, 0));
         assertEquals(List.of(), outcomes());
-        rig.hear(asked(name).getFirst().peer(), chunk(name, key, 0));
+        rig.hear(requests(name).getFirst().peer(), chunk(name, key, 0));
         assertEquals(List.of(new Event.ContentFetched(name, key)), outcomes());
     }
 
     @Test
-    void longOnesAreFetchedWhenSomebodyAsksForThem() {
+    void valuesAboveTheEagerLimitAreFetchedOnDemand() {
         Bytes content = content((1 << 20) + 1);
         Entry reference = reference(content);
         rig.hear(2, new Message.Push(0, reference));
-        assertEquals(List.of(), asked(content));
+        assertEquals(List.of(), requests(content));
         assertTrue(rig.agent().fetch(rig.nowNanos(), reference));
-        assertEquals(List.of(new Asked(OWNER, 0)), asked(content));
+        assertEquals(List.of(new Request(OWNER, 0)), requests(content));
     }
 
     @Test
-    void partsThatComeTwiceOrTooEarlyDoNoHarm() {
+    void toleratesDuplicateAndReorderedParts() {
         Bytes content = content(3 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
         for (int offset : new int[] {PART, 0, 0, 2 * PART, PART, 0, PART, 2 * PART, 2 * PART}) {
@@ -141,30 +141,30 @@ class ContentFetcherTest {
     }
 
     @Test
-    void nothingButWhatWasAskedOfAPeerIsTakenFromIt() {
+    void ignoresUnsolicitedChunks() {
         Bytes content = content(2 * PART);
         Bytes other = content(3 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
-        asked(content);
-        rig.hear(2, chunk(content, 0), chunk(content, PART)); // this peer was not asked
-        rig.hear(OWNER, chunk(other, 0)); // this content was never asked for
+        requests(content);
+        rig.hear(2, chunk(content, 0), chunk(content, PART)); // no request went to this peer
+        rig.hear(OWNER, chunk(other, 0)); // this value was never requested
         Bytes tooMuch = content(PART + 1);
         rig.hear(OWNER, new Message.Chunk(hash(content), content.length(), 2 * PART, tooMuch.part(0, PART)));
         assertEquals(List.of(), outcomes());
-        assertEquals(List.of(), asked(content), "and nobody else is asked for it");
+        assertEquals(List.of(), requests(content), "no failover");
         rig.hear(OWNER, chunk(content, 0), chunk(content, PART));
         assertEquals(List.of(new Event.ContentFetched(hash(content), content)), outcomes());
     }
 
     @Test
-    void bytesThatDoNotMatchTheHashAreThrownAwayAndAnotherPeerIsAskedFromTheBeginning() {
+    void restartsWithAnotherPeerOnAHashMismatch() {
         Bytes content = content(2 * PART);
         Bytes forged = ContentFetcherProperties.content(2 * PART, 77);
         rig.agent().fetch(rig.nowNanos(), reference(content));
-        asked(content);
+        requests(content);
         rig.hear(OWNER, chunk(hash(content), forged, 0), chunk(hash(content), forged, PART));
         assertEquals(List.of(), outcomes());
-        Asked next = asked(content).getFirst();
+        Request next = requests(content).getFirst();
         assertEquals(0, next.offset());
         rig.hear(next.peer(), chunk(content, 0), chunk(content, PART));
         assertEquals(List.of(new Event.ContentFetched(hash(content), content)), outcomes());
@@ -172,76 +172,76 @@ class ContentFetcherTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2 * PART - 1, 5 * PART})
-    void aPeerThatLacksItOrGivesItAnotherLengthIsLeftForAnother(int total) {
+    void failsOverIfAPeerLacksTheValueOrReportsAnotherLength(int total) {
         Bytes content = content(2 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
-        asked(content);
+        requests(content);
         rig.hear(OWNER, new Message.Chunk(hash(content), total, 0, content.part(0, Math.min(total, PART))));
         assertEquals(List.of(), outcomes());
-        Asked next = asked(content).getFirst();
+        Request next = requests(content).getFirst();
         assertEquals(0, next.offset());
         assertNotEquals(OWNER, next.peer());
     }
 
     @Test
-    void aPeerThatFallsSilentIsLeftForAnotherWhichGoesOnWhereItStopped() {
+    void resumesFromTheSameOffsetAfterATimeout() {
         Bytes content = content(3 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
         rig.hear(OWNER, chunk(content, 0));
-        asked(content);
+        requests(content);
         rig.run(SECOND);
-        Asked next = asked(content).getFirst();
+        Request next = requests(content).getFirst();
         assertEquals(PART, next.offset());
     }
 
-    /** The agent asks thirteen times in all: the owner and random peers in turn. */
+    /** The agent sends thirteen requests in all, alternating between the owner and random peers. */
     @Test
-    void whatNobodyHoldsIsMissing() {
+    void reportsAValueThatNoPeerHasAsMissing() {
         Bytes content = content(2 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
-        int questions = 0;
+        int attempts = 0;
         List<Event> outcomes = outcomes();
         while (outcomes.isEmpty()) {
-            Asked asked = asked(content).getFirst();
-            assertTrue(questions++ < 13, "asks and asks");
-            rig.hear(asked.peer(), nothing(hash(content)));
+            Request request = requests(content).getFirst();
+            assertTrue(attempts++ < 13, "too many requests");
+            rig.hear(request.peer(), nothing(hash(content)));
             outcomes = outcomes();
         }
         assertEquals(List.of(new Event.ContentMissing(hash(content))), outcomes);
-        assertEquals(13, questions);
+        assertEquals(13, attempts);
         rig.run(10 * SECOND);
-        assertEquals(List.of(), asked(content), "it is not looked for any longer");
-        assertTrue(rig.agent().fetch(rig.nowNanos(), reference(content)), "but may be again");
-        assertEquals(1, asked(content).size());
+        assertEquals(List.of(), requests(content), "no further requests");
+        assertTrue(rig.agent().fetch(rig.nowNanos(), reference(content)), "a new fetch can start");
+        assertEquals(1, requests(content).size());
     }
 
     @Test
-    void liarsDoNotKeepItGoingForEver() {
+    void corruptResponsesCannotProlongAFetchForever() {
         Bytes content = content(PART);
         Bytes forged = ContentFetcherProperties.content(PART, 77);
         rig.agent().fetch(rig.nowNanos(), reference(content));
-        int questions = 0;
-        for (List<Asked> asked = asked(content); !asked.isEmpty(); asked = asked(content)) {
-            assertTrue(questions++ < 14, "asks and asks");
-            rig.hear(asked.getFirst().peer(), chunk(hash(content), forged, 0));
+        int attempts = 0;
+        for (List<Request> requests = requests(content); !requests.isEmpty(); requests = requests(content)) {
+            assertTrue(attempts++ < 14, "too many requests");
+            rig.hear(requests.getFirst().peer(), chunk(hash(content), forged, 0));
         }
         assertEquals(List.of(new Event.ContentMissing(hash(content))), outcomes());
     }
 
-    /** The same part again and again is no progress, so the agent asks another peer. */
+    /** A repeated part is not progress, so the agent fails over. */
     @Test
-    void aPeerThatRepeatsItselfDoesNotHoldTheFetchUp() {
+    void repeatedPartsDoNotStallAFetch() {
         Bytes content = content(3 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
-        asked(content);
+        requests(content);
         for (int i = 0; i < 50; i++) {
             rig.hear(OWNER, chunk(content, PART)).run(20 * MILLI);
         }
-        assertFalse(asked(content).isEmpty());
+        assertFalse(requests(content).isEmpty());
     }
 
     @Test
-    void aSwarmThatIsSilentMakesItMissingToo() {
+    void reportsAValueAsMissingIfNoPeerResponds() {
         Bytes content = content(2 * PART);
         rig.agent().fetch(rig.nowNanos(), reference(content));
         List<Event> outcomes = new ArrayList<>();
@@ -253,15 +253,15 @@ class ContentFetcherTest {
     }
 
     @Test
-    void sixteenAreFetchedAtATimeAndOneThatEndsMakesRoom() {
+    void runsAtMostSixteenFetchesAtATime() {
         List<Bytes> contents =
                 IntStream.range(0, 17).mapToObj(i -> content(PART + i)).toList();
         for (Bytes content : contents.subList(0, 16)) {
             assertTrue(rig.agent().fetch(rig.nowNanos(), reference(content)));
         }
-        assertTrue(rig.agent().fetch(rig.nowNanos(), reference(contents.get(3))), "it is under way");
+        assertTrue(rig.agent().fetch(rig.nowNanos(), reference(contents.get(3))), "already in flight");
         assertFalse(rig.agent().fetch(rig.nowNanos(), reference(contents.get(16))));
-        assertEquals(List.of(), asked(contents.get(16)));
+        assertEquals(List.of(), requests(contents.get(16)));
         Bytes first = contents.getFirst();
         rig.hear(OWNER, new Message.Chunk(hash(first), first.length(), 0, first));
         assertEquals(1, outcomes().size());
@@ -269,16 +269,16 @@ class ContentFetcherTest {
     }
 
     @Test
-    void whatIsHeldIsNotFetched() {
+    void doesNotFetchAStoredValue() {
         Bytes content = content(2 * PART);
-        rig.host().keep(hash(content), content);
+        rig.host().store(hash(content), content);
         assertTrue(rig.agent().fetch(rig.nowNanos(), reference(content)));
         rig.run(SECOND);
-        assertEquals(List.of(), asked(content));
+        assertEquals(List.of(), requests(content));
     }
 
     @Test
-    void aLengthThatNoContentMayHaveIsNotEvenBegun() {
+    void doesNotFetchAValueAboveTheMaximumLength() {
         Entry absurd = Seals.sealed(Entry.reference(
                 rig.origin(OWNER, 0, Scope.SWARM), Swarm.bytes("k"), hash(content(1)), Long.MAX_VALUE, rig.hasher()));
         assertFalse(rig.agent().fetch(rig.nowNanos(), absurd));
@@ -288,9 +288,9 @@ class ContentFetcherTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, PART, 3 * PART - 1, 3 * PART, 1 << 26})
-    void servesAWindowFromWhereItIsAskedAndNothingBeyondTheEnd(int offset) {
+    void servesAWindowFromTheRequestedOffsetAndNothingBeyondTheEnd(int offset) {
         Bytes content = content(3 * PART);
-        rig.host().keep(hash(content), content);
+        rig.host().store(hash(content), content);
         rig.run(50 * MILLI).said();
         rig.hear(2, new Message.Fetch(hash(content), offset));
         List<Message> chunks = rig.saidTo(Swarm.address(2)).stream()
@@ -304,9 +304,9 @@ class ContentFetcherTest {
     }
 
     @Test
-    void oneQuestionIsAnsweredByEightPartsAtMost() {
+    void respondsWithAtMostEightPartsPerRequest() {
         Bytes content = content(100 * PART);
-        rig.host().keep(hash(content), content);
+        rig.host().store(hash(content), content);
         rig.run(50 * MILLI).said();
         rig.hear(2, new Message.Fetch(hash(content), 7));
         long chunks = rig.saidTo(Swarm.address(2)).stream()

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks an agent's estimate of how far the swarm agrees. */
+/** Checks an agent's convergence estimate. */
 class ConvergenceTest {
     private static Hash key(Swarm swarm) {
         return Scope.SWARM.place(Swarm.bytes("key"), swarm.tools().hasher());
@@ -32,7 +32,7 @@ class ConvergenceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 10, 40})
-    void theEstimateRisesToOneAndIsNeverOneWhileSomebodyLacksTheEntry(int size) {
+    void theEstimateReachesOneOnlyWhenEveryAgentHasTheEntry(int size) {
         for (long seed = 0; seed < 5; seed++) {
             Swarm swarm = Swarm.of(size, Settings.lan(), seed);
             swarm.network().loss(0.05);
@@ -45,11 +45,11 @@ class ConvergenceTest {
                         for (int i = 0; i < size; i++) {
                             sure |= share(swarm, i) == 1;
                         }
-                        assertTrue(!sure || allHold(swarm), "somebody is sure too soon");
+                        assertTrue(!sure || allHold(swarm), "an estimate reached 1 too early");
                         return allHold(swarm);
                     },
                     10 * SECOND));
-            assertTrue(swarm.until(() -> share(swarm, 1) == 1, 120 * SECOND), "the writer is never sure");
+            assertTrue(swarm.until(() -> share(swarm, 1) == 1, 120 * SECOND), "the writer's estimate never reached 1");
         }
     }
 
@@ -71,7 +71,7 @@ class ConvergenceTest {
     }
 
     @Test
-    void theEstimateSaysHowOldTheEntryIsAndOnWhatItRests() {
+    void theEstimateReportsItsAgeAndSampleSize() {
         Swarm swarm = Swarm.of(5, Settings.lan(), 83);
         swarm.put(0, "key", "value");
         swarm.run(3 * SECOND);
@@ -84,7 +84,7 @@ class ConvergenceTest {
     }
 
     @Test
-    void itIsTrackedOnlyIfAskedFor() {
+    void thereIsNoEstimateIfSamplingIsDisabled() {
         Settings lan = Settings.lan();
         Swarm swarm = Swarm.of(2, lan.with(lan.gossip().withConvergenceSamples(0)), 84);
         swarm.put(0, "key", "value");

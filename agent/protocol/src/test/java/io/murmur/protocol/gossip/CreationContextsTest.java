@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
 
-/** Checks that a creation context travels with its entry for a few agents, and is no part of it. */
+/** Checks that a creation context is propagated with its entry for a limited number of hops, and is not part of it. */
 class CreationContextsTest {
     private static final CreationContext CONTEXT = new CreationContext(1, 2, 3, CreationContext.SAMPLED, 4);
 
@@ -36,7 +36,7 @@ class CreationContextsTest {
     }
 
     @Example
-    void whoeverAppliesAnEntryHearsWhereItsTraceBegan() {
+    void everyAgentThatAppliesAnEntryGetsItsContext() {
         Swarm swarm = Swarm.of(5, settings, 1);
         swarm.act(2, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("key"), new byte[] {1}, Scope.SWARM, CONTEXT));
         swarm.run(Swarm.SECOND);
@@ -50,7 +50,7 @@ class CreationContextsTest {
     }
 
     @Example
-    void anEntryInFragmentsBringsItAlong() {
+    void aFragmentedEntryCarriesItsContext() {
         Swarm swarm = Swarm.of(3, settings, 2);
         swarm.act(0, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("long"), new byte[9_000], Scope.SWARM, CONTEXT));
         swarm.run(5 * Swarm.SECOND);
@@ -58,7 +58,7 @@ class CreationContextsTest {
     }
 
     @Example
-    void whoWasAwayGetsItByRepair() {
+    void aRepairedEntryCarriesItsContext() {
         Swarm swarm = Swarm.of(4, settings, 3);
         swarm.network().only((from, to) -> from != 3 && to != 3);
         swarm.act(0, agent -> agent.put(swarm.nowNanos(), Swarm.bytes("key"), new byte[] {1}, Scope.SWARM, CONTEXT));
@@ -70,7 +70,7 @@ class CreationContextsTest {
     }
 
     @Example
-    void eachAgentPassesItOnWithOneHopLess() {
+    void forwardingDecrementsTheHopBudget() {
         for (int budget = 1; budget <= CreationContext.BUDGET_MAX; budget++) {
             Rig rig = new Rig(40, settings);
             Entry entry = rig.entry(2, "key", "value", 1);
@@ -80,14 +80,14 @@ class CreationContextsTest {
                     .filter(Message.Push.class::isInstance)
                     .map(Message.Push.class::cast)
                     .toList();
-            assertTrue(!pushed.isEmpty(), "it is told on");
+            assertTrue(!pushed.isEmpty(), "it is forwarded");
             CreationContext expected = budget == 1 ? null : budget(budget - 1);
             pushed.forEach(push -> assertEquals(expected, push.context()));
         }
     }
 
     @Example
-    void whatChangesNothingSaysWithWhichContextItCame() {
+    void anIgnoredEntryIsReportedWithItsContext() {
         Rig rig = new Rig(3, settings);
         Entry entry = rig.entry(2, "key", "value", 1);
         rig.hear(1, new Message.Push(1, entry));
@@ -96,7 +96,7 @@ class CreationContextsTest {
     }
 
     @Example
-    void theContextIsNoPartOfTheEntry() {
+    void theContextIsNotPartOfTheEntry() {
         Rig with = new Rig(3, settings);
         Rig without = new Rig(3, settings);
         Entry entry = with.entry(2, "key", "value", 1);
@@ -111,12 +111,10 @@ class CreationContextsTest {
     }
 
     @Example
-    void floodsOfContextsAreRememberedOnlySoFar() {
+    void retainedContextsAreBounded() {
         Rig rig = new Rig(3, settings);
         long before = rig.footprint();
-        for (int i = 0;
-                i < 20_000;
-                i++) { // all have one key, so the state does not grow; only the remembered contexts could
+        for (int i = 0; i < 20_000; i++) { // a single key, so only the retained contexts could grow
             Entry entry = rig.entry(2, "key", "value", 20_000 - i);
             rig.hear(1, new Message.Push(200, entry, new CreationContext(i, 1, 1, CreationContext.SAMPLED, 9)));
             if (i % 100 == 0) {

@@ -20,7 +20,7 @@ import io.murmur.protocol.testing.Tools;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Checks which entries count as on their way, and when news is a stream. */
+/** Checks which entries count as in flight, and when updates count as a stream. */
 class DeliveryDelayTest {
     private static final long MILLI = 1_000_000L;
     private static final long SECOND = 1_000 * MILLI;
@@ -52,80 +52,80 @@ class DeliveryDelayTest {
         local.now(nowNanos);
     }
 
-    /** Lets news arrive every few milliseconds, each so old. */
+    /** Delivers an update with this delay every 5 ms. */
     private void stream(long nanos, long delayNanos) {
         for (long passed = 0; passed < nanos; passed += 5 * MILLI) {
             pass(5 * MILLI);
-            deliveryDelay.seen(delayNanos);
+            deliveryDelay.sample(delayNanos);
         }
     }
 
-    /** Returns the age in milliseconds up to which entries count as on their way. */
-    private long underWayMillis() {
+    /** Returns the age in milliseconds up to which entries count as in flight. */
+    private long inFlightMillis() {
         long age = 0;
-        while (deliveryDelay.underWay(Version.of(nowNanos / MILLI - age, 0))) {
+        while (deliveryDelay.inFlight(Version.of(nowNanos / MILLI - age, 0))) {
             age++;
         }
         return age;
     }
 
     @Test
-    void whatIsYoungerThanAnIntervalIsUnderWay() {
-        assertEquals(200, underWayMillis());
-        deliveryDelay.seen(300 * MILLI);
-        assertEquals(200 + 2 * 300, underWayMillis());
+    void anEntryIsInFlightForAnIntervalPlusTwiceTheDelay() {
+        assertEquals(200, inFlightMillis());
+        deliveryDelay.sample(300 * MILLI);
+        assertEquals(200 + 2 * 300, inFlightMillis());
     }
 
-    /** One slow moment must not make an agent patient for as long as the stream lasts. */
+    /** One slow sample must not delay repairs for as long as the stream lasts. */
     @Test
-    void aLongLagIsForgottenThoughNewsKeepsComing() {
+    void aLongDelayAgesOutDuringAStream() {
         stream(SECOND, 2 * MILLI);
-        deliveryDelay.seen(3 * SECOND);
+        deliveryDelay.sample(3 * SECOND);
         stream(900 * MILLI, 2 * MILLI);
-        assertEquals(200 + 2 * 3_000, underWayMillis());
+        assertEquals(200 + 2 * 3_000, inFlightMillis());
         stream(1_200 * MILLI, 2 * MILLI);
-        assertEquals(200 + 2 * 2, underWayMillis());
+        assertEquals(200 + 2 * 2, inFlightMillis());
     }
 
     @Test
-    void aLagIsForgottenWhenNothingComes() {
-        deliveryDelay.seen(300 * MILLI);
+    void theDelayAgesOutWithoutUpdates() {
+        deliveryDelay.sample(300 * MILLI);
         pass(2 * SECOND);
-        assertEquals(200, underWayMillis());
+        assertEquals(200, inFlightMillis());
     }
 
     @Test
-    void newsIsAStreamFromTheSixteenthOnAndUntilItEnds() {
+    void aStreamStartsAtTheSixteenthUpdateAndEndsWithAPause() {
         assertFalse(deliveryDelay.streaming());
         for (int i = 0; i < 15; i++) {
-            deliveryDelay.seen(50 * MILLI);
+            deliveryDelay.sample(50 * MILLI);
         }
         assertFalse(deliveryDelay.streaming());
-        deliveryDelay.seen(50 * MILLI);
+        deliveryDelay.sample(50 * MILLI);
         assertTrue(deliveryDelay.streaming());
         pass(69 * MILLI);
-        assertTrue(deliveryDelay.streaming(), "what waits at a busy agent is still to come");
+        assertTrue(deliveryDelay.streaming(), "datagrams may still be queued at a busy agent");
         pass(2 * MILLI);
         assertFalse(deliveryDelay.streaming());
     }
 
     @Test
-    void newsNowAndThenIsNoStream() {
+    void occasionalUpdatesAreNotAStream() {
         for (int i = 0; i < 100; i++) {
             pass(200 * MILLI);
-            deliveryDelay.seen(MILLI);
+            deliveryDelay.sample(MILLI);
             assertFalse(deliveryDelay.streaming());
         }
     }
 
-    /** In a large swarm, exchanges are part of how news travels. */
+    /** In a large swarm, dissemination relies on exchanges. */
     @Test
-    void inALargeSwarmNothingIsUnderWayFromItsWriter() {
+    void nothingCountsAsInFlightInALargeSwarm() {
         DeliveryDelay large = new DeliveryDelay(local(100), SETTINGS);
         for (int i = 0; i < 100; i++) {
-            large.seen(MILLI);
+            large.sample(MILLI);
         }
         assertFalse(large.streaming());
-        assertFalse(large.underWay(Version.of(nowNanos / MILLI, 0)));
+        assertFalse(large.inFlight(Version.of(nowNanos / MILLI, 0)));
     }
 }

@@ -17,7 +17,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
-import io.murmur.protocol.testing.Chronicle;
+import io.murmur.protocol.testing.History;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that news reaches all agents soon, and about once. */
+/** Checks that an update reaches every agent quickly, and about once. */
 class DisseminationTest {
     @ParameterizedTest
     @CsvSource({"2, 10", "10, 20", "50, 100", "100, 150", "200, 200"})
@@ -58,7 +58,7 @@ class DisseminationTest {
         }
         Map<Integer, List<Event>> applied = swarm.chronicle().observations().stream()
                 .filter(observed -> observed.event() instanceof Event.EntryApplied)
-                .collect(groupingBy(Chronicle.Observation::agent, mapping(Chronicle.Observation::event, toList())));
+                .collect(groupingBy(History.Observation::agent, mapping(History.Observation::event, toList())));
         applied.forEach((agent, events) -> assertEquals(
                 events.size(),
                 events.stream()
@@ -71,7 +71,7 @@ class DisseminationTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.1, 0.3})
-    void anUpdateReachesEveryoneWhateverIsLost(double loss) {
+    void anUpdateReachesEveryoneDespiteLoss(double loss) {
         Swarm swarm = Swarm.of(60, Settings.lan(), 12);
         swarm.network().loss(loss);
         swarm.put(3, "key", "value");
@@ -79,7 +79,7 @@ class DisseminationTest {
     }
 
     @Test
-    void aPayloadComesAboutOnce() {
+    void eachAgentReceivesAPayloadAboutOnce() {
         Swarm swarm = Swarm.of(100, Settings.lan(), 13);
         swarm.run(SECOND);
         for (int i = 0; i < 20; i++) {
@@ -96,7 +96,7 @@ class DisseminationTest {
     }
 
     @Test
-    void ofManyWritersNothingIsLost() {
+    void concurrentWritersLoseNothing() {
         Swarm swarm = Swarm.of(10, Settings.lan(), 14);
         swarm.network().loss(0.05);
         for (int i = 0; i < 300; i++) {
@@ -123,7 +123,7 @@ class DisseminationTest {
     }
 
     @Test
-    void aStreamTravelsInFullDatagramsAndIsComparedNowAndThen() {
+    void aStreamUsesFullDatagramsAndFewDigests() {
         Swarm swarm = streamed(Swarm.of(10, Settings.lan(), 17), 300);
         List<List<Message>> datagrams = swarm.chronicle().sendings().stream()
                 .map(sending -> sending.datagram().messages())
@@ -136,13 +136,13 @@ class DisseminationTest {
                 .filter(Message.Digest.class::isInstance)
                 .count();
         double pushes = 9 * 3_000.0 / carrying;
-        assertTrue(pushes > 9, pushes + " updates in a datagram that has room for thirteen");
+        assertTrue(pushes > 9, pushes + " updates in a datagram that fits thirteen");
         assertTrue(digests < 10 * 25, digests + " digests");
         assertTrue(swarm.until(swarm::agrees, 2 * SECOND));
         assertEquals(3_000, swarm.agent(0).state().size());
     }
 
-    /** Returns ten agents that agree on so many entries. */
+    /** Returns ten agents that share {@code entries} entries. */
     private static Swarm knowing(int entries, long seed) {
         Swarm swarm = new Swarm(Settings.lan(), seed);
         Roster all = Roster.of(IntStream.range(0, 10).mapToObj(Swarm::member).toList());
@@ -161,25 +161,25 @@ class DisseminationTest {
         return swarm;
     }
 
-    /** Those entries are on their way anyway, so a repair would only send them twice. */
+    /** The entries are in flight anyway, so a repair would only duplicate them. */
     @Test
-    void aStreamIsHardlyRepaired() {
+    void aStreamTriggersFewRepairs() {
         Swarm swarm = streamed(knowing(4_000, 18), 300);
         long pushes = swarm.chronicle().sendings().stream()
                 .flatMap(sending -> sending.datagram().messages().stream())
                 .filter(Message.Push.class::isInstance)
                 .count();
-        long places = swarm.chronicle().sendings().stream()
+        long comparisons = swarm.chronicle().sendings().stream()
                 .flatMap(sending -> sending.datagram().messages().stream())
                 .filter(message -> message instanceof Message.Nodes || message instanceof Message.Leaves)
                 .count();
         assertTrue(pushes < 1.02 * 9 * 3_000, pushes + " pushes of 27,000 that are needed");
-        assertTrue(places < 150, places + " places compared, though all that differs is under way");
+        assertTrue(comparisons < 150, comparisons + " subtrees compared, though every difference is in flight");
     }
 
-    /** If datagrams wait, round trips grow. Then fewer rounds tell more each. */
+    /** Queueing lengthens round trips, which makes rounds less frequent and batches larger. */
     @Test
-    void roundsWithNewsStretchWithTheRoundTrips() {
+    void longerRoundTripsSpaceOutTheRounds() {
         Swarm swarm = Swarm.of(10, Settings.lan(), 19);
         swarm.network().latency(100 * MILLI, 101 * MILLI);
         streamed(swarm, 1_000);
@@ -197,7 +197,7 @@ class DisseminationTest {
     void equalRootsEndAnExchangeInOneDatagramEachWay() {
         Swarm swarm = Swarm.of(2, Settings.lan(), 15);
         swarm.run(2 * SECOND);
-        List<Chronicle.Sending> gossip = swarm.chronicle().sendings().stream()
+        List<History.Transmission> gossip = swarm.chronicle().sendings().stream()
                 .filter(sending -> sending.datagram().messages().stream().noneMatch(DisseminationTest::probes))
                 .toList();
         long opened = gossip.stream().filter(DisseminationTest::opens).count();
@@ -213,12 +213,12 @@ class DisseminationTest {
         return message instanceof Message.Ping || message instanceof Message.Ack;
     }
 
-    private static boolean opens(Chronicle.Sending sending) {
+    private static boolean opens(History.Transmission sending) {
         return sending.datagram().messages().stream().anyMatch(Message.Digest.class::isInstance);
     }
 
     @Test
-    void aQuietSwarmRestsAndWakesOnNews() {
+    void aQuietSwarmBacksOffAndWakesOnAnUpdate() {
         Swarm swarm = Swarm.of(20, Settings.lan(), 16);
         swarm.run(60 * SECOND);
         swarm.chronicle().clear();
@@ -230,7 +230,7 @@ class DisseminationTest {
         swarm.run(60 * SECOND);
         swarm.chronicle().clear();
         swarm.run(30 * SECOND);
-        assertTrue(rate(swarm, 20 * 30) <= 3, "it rests again");
+        assertTrue(rate(swarm, 20 * 30) <= 3, "it backs off again");
     }
 
     private static double rate(Swarm swarm, double agentSeconds) {
@@ -238,7 +238,7 @@ class DisseminationTest {
     }
 
     @Test
-    void anAgentAloneRestsToo() {
+    void anAgentWithoutPeersBacksOff() {
         Swarm swarm = Swarm.of(1, Settings.lan(), 17);
         swarm.put(0, "key", "value");
         swarm.run(60 * SECOND);
@@ -248,19 +248,19 @@ class DisseminationTest {
     }
 
     @Test
-    void theLastOneLeftRestsToo() {
+    void theLastSurvivingAgentBacksOff() {
         Swarm swarm = Swarm.of(2, Settings.lan(), 18);
         swarm.run(SECOND);
         swarm.crash(1);
         swarm.run(60 * SECOND);
-        assertTrue(swarm.believes(0));
+        assertTrue(swarm.allSeeAlive(0));
         int[] inputs = new int[1];
         swarm.until(() -> inputs[0]++ < 0, 60 * SECOND);
         assertTrue(inputs[0] < 200, inputs[0] + " inputs in a minute");
     }
 
     @Test
-    void aRoundSaysWhatItTells() {
+    void aRoundReportsItsPeersAndRumours() {
         Swarm swarm = Swarm.of(5, Settings.lan(), 19);
         swarm.put(0, "key", "value");
         swarm.run(SECOND);

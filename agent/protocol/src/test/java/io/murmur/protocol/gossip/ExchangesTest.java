@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks what an agent does about peers that do not answer, and about answers to questions that it did not ask. */
+/** Checks how an agent handles exchanges that time out, and unsolicited responses. */
 class ExchangesTest {
     private static final int SIZE = 100;
     private static final int FANOUT = 3;
@@ -20,10 +20,10 @@ class ExchangesTest {
     private final Rig rig =
             new Rig(SIZE, Settings.lan().with(Settings.lan().gossip().withFanout(FANOUT)));
 
-    /** Returns the peers that the next round with digests asks, and what they are asked. */
-    private List<Asked> round() {
-        List<Asked> asked = new ArrayList<>();
-        for (int i = 0; asked.isEmpty() && i < 100; i++) {
+    /** Runs until the next round with digests, and returns its exchanges. */
+    private List<Opened> round() {
+        List<Opened> opened = new ArrayList<>();
+        for (int i = 0; opened.isEmpty() && i < 100; i++) {
             rig.run(10 * Swarm.MILLI);
             rig.host()
                     .takeSent()
@@ -31,27 +31,27 @@ class ExchangesTest {
                             .filter(Message.Digest.class::isInstance)
                             .map(Message.Digest.class::cast)
                             .forEach(digest ->
-                                    asked.add(new Asked((int) (sent.to().low() - FIRST.low()), digest.exchange()))));
+                                    opened.add(new Opened((int) (sent.to().low() - FIRST.low()), digest.exchange()))));
         }
-        return asked;
+        return opened;
     }
 
-    private record Asked(int peer, int exchange) {}
+    private record Opened(int peer, int exchange) {}
 
     @Test
-    void unansweredExchangesAreMadeUpForAndNeverMoreThanDoubleTheFanout() {
+    void timeoutsRaiseTheFanoutToAtMostDouble() {
         assertEquals(FANOUT, round().size());
         for (int i = 0; i < 5; i++) {
             assertEquals(2 * FANOUT, round().size());
         }
-        List<Asked> asked = round();
-        asked.forEach(each -> rig.hear(each.peer, new Message.Same(each.exchange)));
-        assertEquals(FANOUT, round().size(), "all have answered");
+        List<Opened> opened = round();
+        opened.forEach(each -> rig.hear(each.peer, new Message.Same(each.exchange)));
+        assertEquals(FANOUT, round().size(), "all have responded");
     }
 
     @Test
-    void anAnswerOfAnotherPeerOrToAnotherQuestionCountsForNothing() {
-        for (Asked each : round()) {
+    void ignoresAResponseWithTheWrongPeerOrExchangeNumber() {
+        for (Opened each : round()) {
             rig.hear(each.peer == 1 ? 2 : 1, new Message.Same(each.exchange + FANOUT));
             rig.hear(each.peer % (SIZE - 1) + 1, new Message.Same(each.exchange));
         }

@@ -10,7 +10,7 @@ import io.murmur.protocol.wire.Message;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests one agent whose peers send and want entries that are longer than a datagram. */
+/** Tests one agent whose peers send and request entries that do not fit in a datagram. */
 class FragmentsTest {
     private final Rig rig = new Rig(5, Settings.lan());
     private final Entry old = rig.entry(2, "key", "x".repeat(10_000), 2_000);
@@ -19,53 +19,53 @@ class FragmentsTest {
     private static Message.Fragment fragment(Entry entry, int number) {
         byte[] bytes = new byte[entry.encodedLength()];
         entry.encode(bytes, 0);
-        int offset = number * Assembly.PART_BYTES;
-        Bytes part = Bytes.copyOf(bytes, offset, Math.min(Assembly.PART_BYTES, bytes.length - offset));
+        int offset = number * Reassembly.PART_BYTES;
+        Bytes part = Bytes.copyOf(bytes, offset, Math.min(Reassembly.PART_BYTES, bytes.length - offset));
         return new Message.Fragment(entry.key().prefix(), entry.version(), bytes.length, offset, part);
     }
 
-    /** Returns where the parts begin that the agent has asked for. */
-    private List<Integer> asked() {
+    /** Returns the offsets that the agent has requested. */
+    private List<Integer> requested() {
         return rig.said().stream()
                 .filter(Message.Want.class::isInstance)
                 .map(message -> ((Message.Want) message).offset())
                 .toList();
     }
 
-    private void hearAll(Entry entry) {
-        for (int number = 0; number * Assembly.PART_BYTES < entry.encodedLength(); number++) {
+    private void receiveAll(Entry entry) {
+        for (int number = 0; number * Reassembly.PART_BYTES < entry.encodedLength(); number++) {
             rig.hear(1, fragment(entry, number));
         }
     }
 
     @Test
-    void aPeerThatWantsTheBeginningGetsOneFragment() {
-        hearAll(old);
+    void aRequestForOffsetZeroGetsOneFragment() {
+        receiveAll(old);
         rig.said();
         rig.hear(3, new Message.Want(old.key().prefix(), 0));
         assertEquals(List.of(fragment(old, 0)), rig.said());
     }
 
-    /** Several peers may have been asked for it. */
+    /** The first fragment may have been requested from several peers. */
     @Test
-    void onlyOneOfThePeersThatShowTheBeginningIsAskedForTheRest() {
+    void requestsTheRemainingFragmentsFromOnePeerOnly() {
         rig.hear(1, fragment(old, 0));
         rig.hear(3, fragment(old, 0));
-        assertEquals(List.of(Assembly.PART_BYTES), asked());
-        hearAll(old);
+        assertEquals(List.of(Reassembly.PART_BYTES), requested());
+        receiveAll(old);
         rig.said();
         rig.hear(4, fragment(old, 0));
-        assertEquals(List.of(), asked());
+        assertEquals(List.of(), requested());
     }
 
-    /** Nobody sends the rest of the older version any more. */
+    /** Peers no longer send the rest of the older version. */
     @Test
-    void anEntryThatIsWrittenAgainMeanwhileBeginsAnew() {
+    void aNewerVersionRestartsReassembly() {
         rig.hear(1, fragment(old, 0));
         rig.said();
         rig.hear(1, fragment(rewritten, 1));
-        assertEquals(List.of(0), asked());
-        hearAll(rewritten);
+        assertEquals(List.of(0), requested());
+        receiveAll(rewritten);
         assertEquals(rewritten, rig.agent().state().get(rewritten.key()));
     }
 }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests an agent that has less room than the others hold. */
+/** Tests an agent whose capacity is smaller than its peers' state. */
 class FullAgentTest {
     private static final int WRITTEN = 1_000;
     private static final int FULL = 3;
@@ -43,21 +43,21 @@ class FullAgentTest {
     }
 
     @Test
-    void theOthersDoNotSendItAgainAndAgainWhatItCannotHold() {
+    void peersDoNotKeepResendingEntriesToAFullAgent() {
         assertTrue(swarm.agent(FULL).state().bytes() > BYTES_MAX - 1_000);
         assertEquals(WRITTEN, swarm.agent(1).state().size());
         swarm.chronicle().clear();
         swarm.run(60 * SECOND);
-        long refused = swarm.chronicle().count(Event.EntryIgnored.class, event -> event.reason() == Ignorance.FULL);
+        long rejected = swarm.chronicle().count(Event.EntryIgnored.class, event -> event.reason() == Ignorance.FULL);
         long bytes = swarm.chronicle().sendings().stream()
                 .mapToLong(sending -> sending.sent().bytes().length())
                 .sum();
-        assertTrue(refused < 2 * WRITTEN, refused + " entries refused in a minute");
+        assertTrue(rejected < 2 * WRITTEN, rejected + " entries rejected in a minute");
         assertTrue(bytes < 60 * 40_000, bytes + " bytes in a minute");
     }
 
     @Test
-    void itStillWritesWhatItHasRoomForAndHearsWhatReplacesItsEntries() {
+    void aFullAgentStillWritesAndReceivesReplacements() {
         swarm.put(FULL, "key0", "from the full one");
         swarm.put(0, "key1", "from another");
         assertTrue(swarm.until(
@@ -68,7 +68,7 @@ class FullAgentTest {
     }
 
     @Test
-    void itTakesWhatItLacksOnceThereIsRoom() {
+    void aFullAgentCatchesUpOnceItHasCapacity() {
         for (int i = 100; i < WRITTEN; i++) {
             swarm.delete(0, "key" + i);
             swarm.run(SECOND / 1_000);

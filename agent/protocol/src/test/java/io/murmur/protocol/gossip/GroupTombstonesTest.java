@@ -15,18 +15,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Checks that groups collect their deletions independently, and that a key deleted for the swarm stays deleted. */
+/** Checks that groups collect tombstones independently, and that a deleted swarm-scoped key stays deleted. */
 class GroupTombstonesTest {
     private static final int SIZE = 3;
     private final SeededRandom random = new SeededRandom(5);
 
-    private static @Nullable Entry held(Swarm swarm, int index, Scope scope, String key) {
+    private static @Nullable Entry stored(Swarm swarm, int index, Scope scope, String key) {
         return swarm.agent(index)
                 .state()
                 .get(scope, Swarm.bytes(key), swarm.tools().hasher());
     }
 
-    /** Returns two groups that hold the same keys of the swarm, and each its own keys. */
+    /** Returns two groups with the same swarm-scoped keys, each with its own group-scoped keys. */
     private Swarm twoGroups(long seed) {
         Swarm swarm = Swarm.ofGroups(TombstonesTest.forgetful(), seed, SIZE, SIZE);
         for (int i = 0; i < 20; i++) {
@@ -59,22 +59,22 @@ class GroupTombstonesTest {
                                 .root(Scope.SWARM, swarm.tools().hasher())));
     }
 
-    /** The other group hears of the deletion only after the first has collected it. */
+    /** The other group learns of the deletion only after the first has collected it. */
     @Test
-    void whatOneGroupDeletedAndForgotIsDroppedByTheOtherAndNeverComesBack() {
+    void aDeletionCollectedInOneGroupIsNotResurrectedByAnother() {
         Swarm swarm = twoGroups(61);
         for (int i = 0; i < 10; i++) {
             swarm.delete(i % SIZE, "key" + i);
         }
         swarm.run(400 * SECOND);
-        assertNull(held(swarm, 0, Scope.SWARM, "key1"));
+        assertNull(stored(swarm, 0, Scope.SWARM, "key1"));
         swarm.chronicle().clear();
         link(swarm, 20);
         assertTrue(agree(swarm));
         for (int agent = 0; agent < 2 * SIZE; agent++) {
             for (int i = 0; i < 20; i++) {
-                assertEquals(i < 10, held(swarm, agent, Scope.SWARM, "key" + i) == null, "key" + i + " at " + agent);
-                assertTrue(held(swarm, agent, Scope.GROUP, "own" + i) != null, "own" + i + " at " + agent);
+                assertEquals(i < 10, stored(swarm, agent, Scope.SWARM, "key" + i) == null, "key" + i + " at " + agent);
+                assertTrue(stored(swarm, agent, Scope.GROUP, "own" + i) != null, "own" + i + " at " + agent);
             }
         }
         assertEquals(
@@ -84,11 +84,9 @@ class GroupTombstonesTest {
                         .count());
     }
 
-    /**
-     * A group's own deletions raise its watermark. An agent of another group still has nothing to repair or to drop.
-     */
+    /** A group's own deletions raise its watermark, which gives another group nothing to repair or discard. */
     @Test
-    void groupsThatForgetApartStillAgree() {
+    void groupsWithDifferentWatermarksStillConverge() {
         Swarm swarm = twoGroups(62);
         swarm.delete(0, "own1", Scope.GROUP);
         swarm.run(400 * SECOND);
@@ -107,28 +105,26 @@ class GroupTombstonesTest {
         assertEquals(20, swarm.agent(SIZE).state().size(Scope.GROUP));
     }
 
-    /**
-     * While a member of its group is missing, an agent cannot raise its watermark, and follows none of another group.
-     */
+    /** While a group member is dead, an agent neither raises its watermark nor follows another group's. */
     @Test
-    void aGroupThatIsNotWholeDropsNothingForAnother() {
+    void aGroupWithADeadMemberFollowsNoOtherWatermark() {
         Swarm swarm = twoGroups(63);
         swarm.delete(0, "key1");
         swarm.run(SECOND);
         swarm.crash(2 * SIZE - 1);
         swarm.run(400 * SECOND);
-        assertNull(held(swarm, 0, Scope.SWARM, "key1"));
+        assertNull(stored(swarm, 0, Scope.SWARM, "key1"));
         link(swarm, 5);
         for (int agent = SIZE; agent < 2 * SIZE - 1; agent++) {
-            assertTrue(held(swarm, agent, Scope.SWARM, "key1") != null);
+            assertTrue(stored(swarm, agent, Scope.SWARM, "key1") != null);
             assertEquals(Version.NEVER, swarm.agent(agent).state().watermark());
         }
-        assertNull(held(swarm, 0, Scope.SWARM, "key1"));
+        assertNull(stored(swarm, 0, Scope.SWARM, "key1"));
     }
 
-    /** An agent of another group with the same keys does not show what the own group has heard. */
+    /** Matching an agent of another group proves nothing about the agent's own group. */
     @Test
-    void agreementWithAnotherGroupIsNoReasonToForget() {
+    void matchingAnotherGroupDoesNotAllowCollection() {
         Swarm swarm = Swarm.ofGroups(TombstonesTest.forgetful(), 64, 1, 1);
         swarm.put(0, "own", new byte[9], Scope.GROUP);
         swarm.delete(0, "own", Scope.GROUP);

@@ -17,8 +17,8 @@ import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
-import io.murmur.protocol.testing.Chronicle;
 import io.murmur.protocol.testing.Datagram;
+import io.murmur.protocol.testing.History;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Message;
 import java.util.List;
@@ -28,10 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Checks that agents of different groups end with the same keys of the swarm, and never hear of each other's group
- * keys.
- */
+/** Checks that groups converge on swarm-scoped keys, and never see each other's group-scoped keys. */
 class GroupsTest {
 
     private static Hash swarmRoot(Swarm swarm, int index) {
@@ -53,18 +50,18 @@ class GroupsTest {
     }
 
     /** Checks every key in every datagram that went from one group to another. */
-    private static void assertNoGroupKeyWentAbroad(Swarm swarm) {
-        int abroad = 0;
-        for (Chronicle.Sending sending : swarm.chronicle().sendings()) {
+    private static void assertNoGroupKeyLeaked(Swarm swarm) {
+        int crossGroup = 0;
+        for (History.Transmission sending : swarm.chronicle().sendings()) {
             int to = (int) (sending.sent().to().low() - Swarm.address(0).low());
             if (swarm.group(to) != swarm.group(sending.from())) {
                 Datagram datagram = sending.datagram();
                 datagram.messages().forEach(GroupsTest::assertOfTheSwarm);
                 assertEquals(Scope.SWARM, datagram.reach());
-                abroad++;
+                crossGroup++;
             }
         }
-        assertTrue(abroad > 0);
+        assertTrue(crossGroup > 0);
     }
 
     private static void assertOfTheSwarm(Message message) {
@@ -85,7 +82,7 @@ class GroupsTest {
                 }
             }
             case Message.Digest _, Message.Same _, Message.Differs _ -> {}
-            default -> throw new AssertionError("nothing else is said between groups here: " + message);
+            default -> throw new AssertionError("unexpected message between groups: " + message);
         }
     }
 
@@ -127,11 +124,11 @@ class GroupsTest {
         swarm.network().loss(loss);
         assertTrue(linked(swarm, random, () -> shared(swarm), 400));
         assertEachGroupHasItsOwn(swarm);
-        assertNoGroupKeyWentAbroad(swarm);
+        assertNoGroupKeyLeaked(swarm);
     }
 
     @Test
-    void oneExchangeMendsWhatTwoAgentsOfDifferentGroupsLack() {
+    void oneExchangeReconcilesAgentsOfDifferentGroups() {
         Swarm swarm = Swarm.ofGroups(Settings.lan(), 8, 1, 1);
         for (int i = 0; i < 400; i++) {
             swarm.put(i % 2, "key" + i, new byte[20]);
@@ -142,12 +139,12 @@ class GroupsTest {
         assertEquals(swarmRoot(swarm, 0), swarmRoot(swarm, 1));
         assertEquals(400, swarm.agent(0).state().size(Scope.SWARM));
         assertEquals(200, swarm.agent(0).state().size(Scope.GROUP));
-        assertNoGroupKeyWentAbroad(swarm);
+        assertNoGroupKeyLeaked(swarm);
     }
 
-    /** An agent that has held the other's state a moment ago sends just the steps since. */
+    /** An agent that finds the peer's root in its lineage sends only the delta. */
     @Test
-    void whatIsNewSinceTheLastLinkGoesWithoutADescent() {
+    void aRecentDeltaCrossesGroupsWithoutARepair() {
         Swarm swarm = Swarm.ofGroups(Settings.lan(), 9, 1, 1);
         IntStream.range(0, 100).forEach(i -> swarm.put(0, "old" + i, new byte[20]));
         swarm.link(0, 1);
@@ -177,11 +174,10 @@ class GroupsTest {
     }
 
     /**
-     * A roster may be older than the groups. An agent that takes a stranger for a member of its group still learns
-     * nothing of the stranger's group.
+     * A roster can be stale. An agent that mistakes a non-member for a group member still learns nothing of its group.
      */
     @Test
-    void whoIsTakenForAMateAndIsNoneSharesSwarmKeysAlone() {
+    void anAgentMistakenForAGroupMemberSharesOnlySwarmKeys() {
         Swarm swarm = new Swarm(Settings.lan(), 11);
         Roster both = Roster.of(List.of(Swarm.member(0), Swarm.member(1)));
         swarm.add(both, swarm.emptyState(), 1);
@@ -197,9 +193,9 @@ class GroupsTest {
                 > 0);
     }
 
-    /** The estimate is about the group, and so are the round trips by which peers are chosen. */
+    /** The convergence estimate and the round-trip statistics cover only the agent's own group. */
     @Test
-    void answersFromAbroadAreNoSamplesOfTheGroup() {
+    void responsesFromOtherGroupsAreNotConvergenceSamples() {
         Swarm swarm = Swarm.ofGroups(Settings.lan(), 12, 3, 1);
         swarm.put(0, "key", "value");
         swarm.network().only((from, to) -> from == 3 || to == 3);
@@ -208,28 +204,28 @@ class GroupsTest {
             swarm.link(3, 0);
             swarm.run(20 * MILLI);
         }
-        Hash place = Scope.SWARM.place(Swarm.bytes("key"), swarm.tools().hasher());
-        assertNotNull(swarm.agent(3).state().get(place));
-        var estimate = swarm.agent(0).convergence(place);
+        Hash position = Scope.SWARM.place(Swarm.bytes("key"), swarm.tools().hasher());
+        assertNotNull(swarm.agent(3).state().get(position));
+        var estimate = swarm.agent(0).convergence(position);
         assertNotNull(estimate);
         assertEquals(0, estimate.samples());
     }
 
-    /** News from another group is told on at once, and does not wait for digests to find it. */
+    /** An update from another group is forwarded at once, without waiting for anti-entropy. */
     @Test
-    void whatComesFromAbroadIsToldOnInTheGroup() {
+    void anEntryFromAnotherGroupIsForwardedWithinTheGroup() {
         Swarm swarm = Swarm.ofGroups(Settings.lan(), 13, 1, 40);
         swarm.run(60 * SECOND);
         swarm.put(0, "key", "value");
         swarm.link(0, 7);
-        Hash place = Scope.SWARM.place(Swarm.bytes("key"), swarm.tools().hasher());
+        Hash position = Scope.SWARM.place(Swarm.bytes("key"), swarm.tools().hasher());
         BooleanSupplier all = () ->
-                IntStream.range(1, 41).allMatch(i -> swarm.agent(i).state().get(place) != null);
+                IntStream.range(1, 41).allMatch(i -> swarm.agent(i).state().get(position) != null);
         assertTrue(swarm.until(all, SECOND / 2));
     }
 
     @Test
-    void anAgentThatJoinsAGroupTakesItsKeysAndBringsNoWatermark() {
+    void anAgentThatJoinsAGroupReceivesItsKeysAndBringsNoWatermark() {
         Swarm swarm = Swarm.ofGroups(Settings.lan(), 14, 3);
         swarm.put(0, "own", new byte[9], Scope.GROUP);
         swarm.run(SECOND);
@@ -243,7 +239,7 @@ class GroupsTest {
         assertTrue(swarm.until(() -> swarm.group(late) == 1 && swarm.agrees(), 20 * SECOND));
         assertEquals(own, swarm.agent(late).state().get(own.key()));
         assertEquals(own, swarm.agent(0).state().get(own.key()));
-        assertNull(swarm.agent(0).state().get(own.key().beginning(false)));
+        assertNull(swarm.agent(0).state().get(own.key().withFirstBit(false)));
         assertNotEquals(elsewhere.watermark(), swarm.agent(late).state().watermark());
     }
 }

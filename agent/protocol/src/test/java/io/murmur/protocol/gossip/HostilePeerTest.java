@@ -22,14 +22,14 @@ import io.murmur.protocol.testing.Seals;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Children;
+import io.murmur.protocol.wire.LeafSummaries;
 import io.murmur.protocol.wire.Message;
-import io.murmur.protocol.wire.Stamps;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks what an agent believes of a peer that lies. */
+/** Checks what an agent accepts from a Byzantine peer. */
 class HostilePeerTest {
     private final Rig rig = new Rig(20, Settings.lan());
 
@@ -43,7 +43,7 @@ class HostilePeerTest {
     }
 
     @Test
-    void takesAGenuineEntryFromWhomever() {
+    void acceptsAValidEntryFromAnyPeer() {
         Entry entry = rig.entry(2, "key", "value", 0);
         rig.hear(1, new Message.Push(3, entry));
         assertEquals(entry, rig.agent().state().get(entry.key()));
@@ -64,7 +64,7 @@ class HostilePeerTest {
     }
 
     @Test
-    void ofTwoVersionsInOneDatagramTheLaterIsAppliedAndTheOtherNever() {
+    void theNewerOfTwoVersionsInOneDatagramWins() {
         Entry old = rig.entry(2, "key", "old", 10);
         Entry young = rig.entry(2, "key", "young", 5);
         for (List<Entry> order : List.of(List.of(old, young), List.of(young, old))) {
@@ -84,9 +84,9 @@ class HostilePeerTest {
                 Entry.put(new Origin(Long.MAX_VALUE, 5, Scope.SWARM), Swarm.bytes("key"), new byte[0], rig.hasher()));
         assertIgnored(Ignorance.AHEAD_OF_TIME, extreme);
         assertEquals(before, rig.agent().lastVersion(), "its own clock did not move");
-        Entry bearable = rig.entry(2, "key", "value", -9_000);
-        rig.hear(1, new Message.Push(0, bearable));
-        assertNotNull(rig.agent().state().get(bearable.key()));
+        Entry withinDrift = rig.entry(2, "key", "value", -9_000);
+        rig.hear(1, new Message.Push(0, withinDrift));
+        assertNotNull(rig.agent().state().get(withinDrift.key()));
     }
 
     @Test
@@ -101,20 +101,20 @@ class HostilePeerTest {
     }
 
     @Test
-    void whatStaysAtHomeIsNotTakenFromOthers() {
+    void agentScopedEntriesFromPeersAreIgnored() {
         Entry entry =
                 Seals.sealed(Entry.put(rig.origin(2, 0, Scope.AGENT), Swarm.bytes("key"), new byte[3], rig.hasher()));
         assertIgnored(Ignorance.OUT_OF_SCOPE, entry);
     }
 
     @Test
-    void staleAndTooLargeEntriesAreIgnored() {
+    void staleEntriesAreIgnored() {
         rig.hear(1, new Message.Push(0, rig.entry(2, "key", "new", 0)));
         assertIgnored(Ignorance.STALE, rig.entry(2, "key", "old", 1_000));
     }
 
     @Test
-    void whateverIsAskedAnAgentKeepsWithinItsAllowance() {
+    void staysWithinItsSendBudgetUnderARequestFlood() {
         Settings lan = Settings.lan();
         Allowance allowance = new Allowance(100, 200 * MILLI);
         Rig tight =
@@ -137,31 +137,31 @@ class HostilePeerTest {
     }
 
     private static void attack(Rig rig, int i) {
-        rig.hear(1, new Message.Leaves(0, 0, Stamps.of(new long[0])));
+        rig.hear(1, new Message.Leaves(0, 0, LeafSummaries.of(new long[0])));
         rig.hear(2, new Message.Nodes(0, 0, Children.of(new long[Children.COUNT])));
         rig.hear(3, new Message.Rosters(false, Sums.of(new long[] {i})));
         rig.hear(4, new Message.Join(Swarm.member(4)), new Message.Digest(i));
         rig.hear(5, new Message.PingRequest(i, i, Swarm.address(i)));
     }
 
-    /** Every place that a datagram can name gets an answer that every agent can read. The host checks that. */
+    /** Every path that a datagram can specify gets a well-formed response. The host checks the encoding. */
     @Test
-    void descentsOfAnyDepthAreAnsweredReadably() {
+    void repairRequestsAtAnyDepthGetWellFormedResponses() {
         Entry entry = rig.entry(2, "key", "value", 1_000);
         rig.hear(1, new Message.Push(0, entry));
         long path = entry.key().prefix();
         for (int depth = 0; depth <= 56; depth += 4) {
             long[] wrong = new long[Children.COUNT];
             Arrays.fill(wrong, 7);
-            long place = depth == 0 ? 0 : path >>> (64 - depth) << (64 - depth);
-            rig.hear(1, new Message.Nodes(depth, place, Children.of(wrong)));
-            rig.hear(1, new Message.Leaves(depth, place, Stamps.of(new long[0])));
+            long prefix = depth == 0 ? 0 : path >>> (64 - depth) << (64 - depth);
+            rig.hear(1, new Message.Nodes(depth, prefix, Children.of(wrong)));
+            rig.hear(1, new Message.Leaves(depth, prefix, LeafSummaries.of(new long[0])));
         }
         assertTrue(rig.said().stream().anyMatch(Message.Leaves.class::isInstance));
     }
 
     @Test
-    void fragmentsNobodyFinishesNeverFillTheMemory() {
+    void incompleteFragmentsUseBoundedMemory() {
         SeededRandom random = new SeededRandom(5);
         for (int i = 0; i < 5_000; i++) {
             Bytes part = Bytes.of(new byte[1 + random.nextInt(1_000)]);
@@ -177,14 +177,15 @@ class HostilePeerTest {
     }
 
     @Test
-    void aWatermarkFromTheFutureIsNotBelieved() {
+    void anImplausiblyRecentWatermarkIsIgnored() {
         Entry entry = rig.entry(2, "key", "value", 1_000);
         rig.hear(1, new Message.Push(0, entry));
         for (long ageMillis : new long[] {-1_000_000, 0, 3_500_000}) {
             long watermark = Version.of(rig.nowNanos() / MILLI - ageMillis, 0);
-            Datagram lie = Datagram.from(Swarm.member(1).id(), new Message.Leaves(0, 0, Stamps.of(new long[0])))
+            Datagram forged = Datagram.from(
+                            Swarm.member(1).id(), new Message.Leaves(0, 0, LeafSummaries.of(new long[0])))
                     .withWatermark(watermark);
-            rig.hear(1, lie);
+            rig.hear(1, forged);
             assertNotNull(rig.agent().state().get(entry.key()), "age " + ageMillis);
         }
     }

@@ -15,14 +15,14 @@ import io.murmur.protocol.state.Origin;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.state.State;
 import io.murmur.protocol.state.Version;
-import io.murmur.protocol.testing.Chronicle;
+import io.murmur.protocol.testing.History;
 import io.murmur.protocol.testing.Rig;
 import io.murmur.protocol.testing.Seals;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.Children;
+import io.murmur.protocol.wire.LeafSummaries;
 import io.murmur.protocol.wire.Message;
-import io.murmur.protocol.wire.Stamps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that an agent never exceeds its limit on datagrams with entries, and that all entries arrive all the same. */
+/** Checks that an agent never exceeds its payload budget, and that all entries still arrive. */
 class PayloadBoundTest {
     private static final long INTERVAL_NANOS = 200 * MILLI;
     private static final long WRITTEN = Version.of(Swarm.BEGINNING_NANOS / MILLI - 10_000, 0);
@@ -42,7 +42,7 @@ class PayloadBoundTest {
     private static final int KEYS = 100;
     private static final int WRITES = 20;
     private static final int SEEDS = 3;
-    private static final int QUESTIONS_MAX = 20;
+    private static final int ATTEMPTS_MAX = 20;
 
     private static Settings bounded(int payloadsMax) {
         Settings lan = Settings.lan();
@@ -56,9 +56,7 @@ class PayloadBoundTest {
                 || message instanceof Message.Chunk;
     }
 
-    /**
-     * Returns agents that hold nothing in common. The first also has a value of the greatest length and a long content.
-     */
+    /** Returns agents with disjoint states. The first also has a maximum-size inline value and a large value. */
     private static Swarm parted(int payloadsMax, long seed, Bytes content) {
         Swarm swarm = new Swarm(bounded(payloadsMax), seed);
         Roster all =
@@ -66,7 +64,7 @@ class PayloadBoundTest {
         for (int i = 0; i < AGENTS; i++) {
             swarm.add(all, swarm.emptyState().apply(own(swarm, i, content)), List.of());
         }
-        swarm.host(0).keep(hash(swarm, content), content);
+        swarm.host(0).store(hash(swarm, content), content);
         return swarm;
     }
 
@@ -98,13 +96,13 @@ class PayloadBoundTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 5, 20})
-    void statesThatDifferInEverythingBecomeOneWithinTheBound(int payloadsMax) {
+    void disjointStatesConvergeWithinThePayloadBudget(int payloadsMax) {
         Bytes content = Bytes.of(new byte[20_000]);
         for (long seed = 1; seed <= SEEDS; seed++) {
             Swarm swarm = parted(payloadsMax, seed, content);
             swarm.network().loss(seed % 2 == 0 ? 0.1 : 0);
             for (int i = 0; i < AGENTS * WRITES; i++) {
-                swarm.put(i % AGENTS, "news " + i, new byte[i % AGENTS * 300 + 1]);
+                swarm.put(i % AGENTS, "update " + i, new byte[i % AGENTS * 300 + 1]);
             }
             assertTrue(swarm.until(swarm::agrees, 300 * SECOND), "seed " + seed);
             assertEquals(AGENTS * (KEYS + WRITES) + 2, swarm.agent(0).state().size(), "seed " + seed);
@@ -114,29 +112,29 @@ class PayloadBoundTest {
         }
     }
 
-    /** Lets all agents fetch a content, and ask again if the owner was too busy. Returns whether all got it. */
+    /** Has all agents fetch a large value, retrying if the owner was throttled. Returns whether all succeeded. */
     private static boolean fetched(Swarm swarm, Hash content) {
         boolean all = false;
-        for (int asked = 0; !all && asked < QUESTIONS_MAX; asked++) {
+        for (int attempt = 0; !all && attempt < ATTEMPTS_MAX; attempt++) {
             for (int i = 0; i < AGENTS; i++) {
                 State state = swarm.agent(i).state();
                 Entry reference = state.get(
                         Scope.SWARM, Swarm.bytes("content"), swarm.tools().hasher());
                 swarm.act(i, agent -> agent.fetch(swarm.nowNanos(), Objects.requireNonNull(reference)));
             }
-            all = swarm.until(() -> keptByAll(swarm, content), 5 * SECOND);
+            all = swarm.until(() -> storedByAll(swarm, content), 5 * SECOND);
         }
         return all;
     }
 
-    private static boolean keptByAll(Swarm swarm, Hash content) {
+    private static boolean storedByAll(Swarm swarm, Hash content) {
         return IntStream.range(0, AGENTS).allMatch(agent -> swarm.host(agent).content(content) != null);
     }
 
-    /** Returns the most datagrams with entries that any agent sent in any interval. */
-    private static int most(Chronicle chronicle) {
+    /** Returns the maximum number of datagrams with entries that any agent sent in any interval. */
+    private static int most(History chronicle) {
         Map<String, Integer> counts = new TreeMap<>();
-        for (Chronicle.Sending sending : chronicle.sendings()) {
+        for (History.Transmission sending : chronicle.sendings()) {
             if (sending.sent().messages().stream().anyMatch(PayloadBoundTest::isPayload)) {
                 counts.merge(sending.from() + " in " + sending.atNanos() / INTERVAL_NANOS, 1, Integer::sum);
             }
@@ -144,9 +142,11 @@ class PayloadBoundTest {
         return counts.values().stream().mapToInt(Integer::intValue).max().orElse(0);
     }
 
-    /** The questions are for lists, subtrees, entries and contents. Those that need no entries are still answered. */
+    /**
+     * Peers request listings, subtrees, entries and large values. Requests that need no payload still get a response.
+     */
     @Test
-    void whateverIsAskedEntriesKeepWithinTheBoundAndTheRestIsAnswered() {
+    void throttlesPayloadsButStillRespondsToOtherRequests() {
         int payloadsMax = 4;
         Rig rig = new Rig(20, bounded(payloadsMax));
         Entry longest = rig.entry(2, "longest", "v".repeat(9_000), 1_000);
@@ -156,34 +156,35 @@ class PayloadBoundTest {
         fragments(rig, longest);
         Bytes content = Bytes.of(new byte[9_000]);
         Hash hash = rig.hasher().value(content.toArray(), 0, content.length());
-        rig.host().keep(hash, content);
+        rig.host().store(hash, content);
         rig.run(60 * SECOND).host().takeSent();
         for (int interval = 0; interval < 20; interval++) {
             for (int i = 0; i < 2; i++) {
-                rig.hear(3, new Message.Leaves(0, 0, Stamps.of(new long[0])), new Message.Digest(i));
+                rig.hear(3, new Message.Leaves(0, 0, LeafSummaries.of(new long[0])), new Message.Digest(i));
                 rig.hear(4, new Message.Want(longest.key().prefix(), 0), new Message.Fetch(hash, 0));
                 rig.hear(5, new Message.Nodes(0, 0, Children.of(new long[Children.COUNT])));
                 rig.hear(6, new Message.Ping(i, Swarm.member(0).id()));
             }
-            List<Message> said = new ArrayList<>();
+            List<Message> messages = new ArrayList<>();
             int payloads = 0;
             rig.run(INTERVAL_NANOS - 1);
             for (var sent : rig.host().takeSent()) {
                 payloads += sent.messages().stream().anyMatch(PayloadBoundTest::isPayload) ? 1 : 0;
-                said.addAll(sent.messages());
+                messages.addAll(sent.messages());
             }
             rig.run(1);
             assertEquals(payloadsMax, payloads, "in interval " + interval);
-            assertTrue(said.contains(new Message.Ack(0)) && said.contains(new Message.Ack(1)), "in " + interval);
-            assertTrue(said.stream().anyMatch(Message.Offer.class::isInstance), "in " + interval);
+            assertTrue(
+                    messages.contains(new Message.Ack(0)) && messages.contains(new Message.Ack(1)), "in " + interval);
+            assertTrue(messages.stream().anyMatch(Message.Offer.class::isInstance), "in " + interval);
         }
     }
 
     private static void fragments(Rig rig, Entry entry) {
         byte[] bytes = new byte[entry.encodedLength()];
         entry.encode(bytes, 0);
-        for (int at = 0; at < bytes.length; at += Assembly.PART_BYTES) {
-            Bytes part = Bytes.copyOf(bytes, at, Math.min(Assembly.PART_BYTES, bytes.length - at));
+        for (int at = 0; at < bytes.length; at += Reassembly.PART_BYTES) {
+            Bytes part = Bytes.copyOf(bytes, at, Math.min(Reassembly.PART_BYTES, bytes.length - at));
             rig.hear(1, new Message.Fragment(entry.key().prefix(), entry.version(), bytes.length, at, part));
         }
     }

@@ -26,11 +26,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that two different states always end as their join. */
+/** Checks that two different states always converge to their join. */
 class RepairTest {
     private static final long WRITTEN = Version.of(Swarm.BEGINNING_NANOS / MILLI - 10_000, 0);
 
-    /** Returns two agents with states of their own. */
+    /** Returns two agents with different states. */
     private static Swarm pair(List<Entry> first, List<Entry> second, long seed) {
         Swarm swarm = new Swarm(Settings.lan(), seed);
         Roster both = Roster.of(IntStream.range(0, 2).mapToObj(Swarm::member).toList());
@@ -50,7 +50,7 @@ class RepairTest {
 
     @ParameterizedTest
     @CsvSource({"3000, 0, 0.5", "3000, 0.1, 0.5", "4000, 0, 0.02", "5000, 0, 0.001", "2000, 0.3, 0.3"})
-    void twoArbitraryStatesOfThousandsBecomeOne(int keys, double loss, double differing) {
+    void twoArbitraryLargeStatesConverge(int keys, double loss, double differing) {
         Swarm maker = new Swarm(Settings.lan(), 0);
         SeededRandom random = new SeededRandom(keys);
         List<Entry> first = new ArrayList<>();
@@ -118,7 +118,7 @@ class RepairTest {
         assertArrayEquals(value, held.value());
     }
 
-    /** One agent held the entry when both collected, and the other had never heard of it. It stays. */
+    /** Only one agent had the entry when both collected. It must survive. */
     @ParameterizedTest
     @ValueSource(ints = {100, 10_000})
     void anOldEntryReachesAPeerWithTheSameWatermark(int valueBytes) {
@@ -137,7 +137,7 @@ class RepairTest {
     }
 
     @Test
-    void manyLongValuesAtOnceAllArrive() {
+    void manyFragmentedEntriesAtOnceAllArrive() {
         Swarm swarm = Swarm.of(4, Settings.lan(), 35);
         for (int i = 0; i < 30; i++) {
             byte[] value = new byte[5_000 + 300 * i];
@@ -148,7 +148,7 @@ class RepairTest {
     }
 
     @Test
-    void twoHalvesThatWroteApartBecomeOne() {
+    void bothSidesOfAPartitionConverge() {
         Swarm swarm = Swarm.of(20, Settings.lan(), 36);
         swarm.network().only((from, to) -> from % 2 == to % 2);
         for (int i = 0; i < 400; i++) {

@@ -18,10 +18,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks how long an agent stays awake because of a difference that ends by itself. */
+/** Checks how long a transient root mismatch suspends back-off. */
 class RoundTimerTest {
     private static final GossipSettings SETTINGS = GossipSettings.lan();
-    private static final long WAY_NANOS = 7 * SETTINGS.intervalNanos();
+    private static final long TRAVEL_NANOS = 7 * SETTINGS.intervalNanos();
     private static final int AWAKE = 6;
 
     private final RecordingHost host = new RecordingHost();
@@ -55,51 +55,51 @@ class RoundTimerTest {
     }
 
     private void round() {
-        timer.passed(AWAKE);
-        timer.planCalm();
+        timer.roundCompleted(AWAKE);
+        timer.scheduleIdle();
     }
 
     private long nextNanos() {
-        List<RecordingHost.Alarm> asked = host.takeAlarms();
-        return asked.getLast().delayNanos();
+        List<RecordingHost.Alarm> alarms = host.takeAlarms();
+        return alarms.getLast().delayNanos();
     }
 
     @Test
-    void aDifferenceOnItsWayWakesNobodyForLong() {
-        timer.stir();
+    void backOffResumesIfTheDifferenceIsInFlight() {
+        timer.wake();
         assertTrue(nextNanos() <= SETTINGS.newsIntervalNanos());
-        assertTrue(timer.rest(WAY_NANOS));
+        assertTrue(timer.resumeBackOff(TRAVEL_NANOS));
         assertTrue(timer.backedOff());
-        timer.planCalm();
+        timer.scheduleIdle();
         assertTrue(nextNanos() >= 16 * SETTINGS.intervalNanos(), "as quiet as before");
     }
 
-    /** Without this, an agent that lacks something would sleep for ever in a swarm that always spreads news. */
+    /** Otherwise an agent that lacks an entry would never catch up in a swarm that always has updates in flight. */
     @Test
-    void whoIsWokenOnceMoreStaysAwakeUntilTheWayIsOver() {
-        timer.stir();
-        assertTrue(timer.rest(WAY_NANOS));
-        timer.stir();
-        pass(WAY_NANOS - 1);
-        assertFalse(timer.rest(WAY_NANOS));
+    void aSecondMismatchSuspendsBackOffForTheTravelTime() {
+        timer.wake();
+        assertTrue(timer.resumeBackOff(TRAVEL_NANOS));
+        timer.wake();
+        pass(TRAVEL_NANOS - 1);
+        assertFalse(timer.resumeBackOff(TRAVEL_NANOS));
         assertFalse(timer.backedOff());
         pass(1);
-        assertTrue(timer.rest(WAY_NANOS));
+        assertTrue(timer.resumeBackOff(TRAVEL_NANOS));
     }
 
     @Test
-    void whoHasSomethingToTellStaysAwake() {
-        timer.stir();
-        timer.hasten(0);
-        assertFalse(timer.rest(WAY_NANOS));
+    void anAgentWithUpdatesDoesNotResumeBackOff() {
+        timer.wake();
+        timer.expedite(0);
+        assertFalse(timer.resumeBackOff(TRAVEL_NANOS));
         assertFalse(timer.backedOff());
     }
 
     @Test
-    void whoBackedOffByItselfKeepsItsRounds() {
-        timer.stir();
+    void thereIsNothingToResumeAfterARegularBackOff() {
+        timer.wake();
         assertFalse(timer.backedOff());
         backOff();
-        assertFalse(timer.rest(WAY_NANOS));
+        assertFalse(timer.resumeBackOff(TRAVEL_NANOS));
     }
 }

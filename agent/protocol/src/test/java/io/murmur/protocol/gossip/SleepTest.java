@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.protocol.testing.Swarm;
 import org.junit.jupiter.api.Test;
 
-/** Checks what an agent concludes after its machine slept. */
+/** Checks tombstone collection after a system suspend. */
 class SleepTest {
     @Test
     void collectsNothingBeforeItWasAwakeForARetention() {
@@ -20,7 +20,7 @@ class SleepTest {
             swarm.act(i, agent -> agent.clock(swarm.nowNanos(), 3_600 * SECOND, 0));
         }
         swarm.run(retention - SECOND);
-        assertEquals(1, swarm.agent(0).state().tombstones(), "nobody was awake to see who was away");
+        assertEquals(1, swarm.agent(0).state().tombstones(), "failures went unobserved during the suspend");
         assertTrue(swarm.until(() -> swarm.agent(0).state().tombstones() == 0, retention));
     }
 }

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** Checks the calculated number of peers, hops and rounds. */
+/** Checks the derived fanout, hops and rounds. */
 class SpreadTest {
     @Test
-    void inASmallSwarmTheWriterTellsEveryoneItself() {
+    void inASmallSwarmTheWriterPushesToEveryPeer() {
         for (int peers = 1; peers <= 12; peers++) {
             assertEquals(peers, Spread.of(0, peers, 0).contacts());
             assertEquals(1, Spread.of(0, peers, 0).hops());
@@ -17,7 +17,7 @@ class SpreadTest {
     }
 
     @Test
-    void aTunedFanoutGrowsWithTheLossAndOnlySoFar() {
+    void theAutomaticFanoutGrowsWithLossUpToALimit() {
         int before = 0;
         for (double loss = 0; loss <= 1; loss += 0.05) {
             int contacts = Spread.of(0, 10_000, loss).contacts();
@@ -37,7 +37,7 @@ class SpreadTest {
     }
 
     @Test
-    void newsTravelsFartherAndLongerInALargerSwarm() {
+    void hopsAndRoundsGrowWithTheSwarm() {
         Spread before = Spread.of(3, 5, 0);
         for (int peers = 10; peers <= 10_000_000; peers *= 10) {
             Spread spread = Spread.of(3, peers, 0);
@@ -51,7 +51,7 @@ class SpreadTest {
     }
 
     @Test
-    void exchangesInVainAreMadeUpForWithAtMostTwiceTheFanout() {
+    void timeoutsAreCompensatedWithAtMostTwiceTheFanout() {
         Spread spread = Spread.of(3, 100, 0);
         assertEquals(3, spread.contactsAfter(0));
         assertEquals(4, spread.contactsAfter(1));
@@ -62,11 +62,11 @@ class SpreadTest {
     }
 
     @Test
-    void newsThatTravelledFarEnoughIsNotToldOnAndRepairedNewsIs() {
+    void forwardsRepairedEntriesButNotThoseAtTheHopLimit() {
         Spread spread = Spread.of(3, 1_000, 0);
-        assertTrue(spread.tellsOn(spread.hops() - 1));
-        assertFalse(spread.tellsOn(spread.hops()));
-        assertTrue(spread.tellsOn(Gossip.HOPS_UNKNOWN));
-        assertFalse(Spread.of(3, 3, 0).tellsOn(Gossip.HOPS_UNKNOWN), "rounds reach everyone");
+        assertTrue(spread.forwards(spread.hops() - 1));
+        assertFalse(spread.forwards(spread.hops()));
+        assertTrue(spread.forwards(Gossip.HOPS_UNKNOWN));
+        assertFalse(Spread.of(3, 3, 0).forwards(Gossip.HOPS_UNKNOWN), "rounds reach everyone");
     }
 }

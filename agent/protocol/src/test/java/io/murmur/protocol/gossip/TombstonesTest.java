@@ -11,6 +11,7 @@ import io.murmur.protocol.host.Event;
 import io.murmur.protocol.host.SeedList;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.testing.TestSettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,23 +19,7 @@ import org.junit.jupiter.api.Test;
 class TombstonesTest {
     /** A retention of two minutes keeps the tests short. */
     static Settings forgetful() {
-        Settings lan = Settings.lan();
-        GossipSettings g = lan.gossip();
-        return lan.with(new GossipSettings(
-                g.fanout(),
-                g.intervalNanos(),
-                g.newsIntervalNanos(),
-                g.hotIntervalNanos(),
-                g.quietRounds(),
-                g.quietIntervalNanosMax(),
-                g.uniformShare(),
-                g.newsMax(),
-                g.datagramsPerContact(),
-                g.repairsPerInterval(),
-                g.driftNanosMax(),
-                120 * SECOND,
-                g.contentBytesMax(),
-                g.convergenceSamples()));
+        return TestSettings.withRetention(Settings.lan(), 120 * SECOND);
     }
 
     private static boolean holds(Swarm swarm, int index, String key) {
@@ -54,7 +39,7 @@ class TombstonesTest {
     }
 
     @Test
-    void tombstonesAreCollectedInTheEndAndEverybodyAgrees() {
+    void tombstonesAreEventuallyCollectedAndAllAgentsConverge() {
         Swarm swarm = withKeys(10, 71);
         for (int i = 0; i < 20; i++) {
             assertTrue(swarm.delete(i % 10, "key" + i) instanceof Outcome.Written);
@@ -82,12 +67,9 @@ class TombstonesTest {
         assertEquals(1, swarm.agent(0).state().tombstones());
     }
 
-    /**
-     * Neither the agent that joins nor the one that restarts saw the death. Entries from both sides are there in the
-     * end.
-     */
+    /** Neither the joining nor the restarting agent saw the failure. Entries from both sides survive. */
     @Test
-    void nothingIsCollectedWhileAMemberIsCutOffWhoeverJoinsMeanwhile() {
+    void nothingIsCollectedDuringAPartitionDespiteChurn() {
         Swarm swarm = withKeys(4, 77);
         swarm.network().only((from, to) -> from == 3 == (to == 3));
         swarm.run(30 * SECOND);
@@ -107,9 +89,9 @@ class TombstonesTest {
         assertTrue(!holds(swarm, 3, "key1"));
     }
 
-    /** The agent started while it was cut off, and had no peers for long. */
+    /** The agent starts inside a partition, and has no peers for a long time. */
     @Test
-    void whoFoundNobodyForLongWaitsForARetentionAfterwards() {
+    void anIsolatedAgentWaitsAFullRetentionAfterJoining() {
         Swarm swarm = withKeys(3, 78);
         swarm.delete(0, "key1");
         swarm.crash(2);
@@ -123,11 +105,10 @@ class TombstonesTest {
     }
 
     /**
-     * The agent left in good order, so the others did not wait for it. It returns with everything that was deleted
-     * meanwhile.
+     * The agent left gracefully, so the others did not wait for it. It returns with the keys deleted in the meantime.
      */
     @Test
-    void anAgentThatWasAwayBringsNothingDeadBack() {
+    void aReturningAgentResurrectsNoDeletedKey() {
         Swarm swarm = withKeys(8, 73);
         var held = swarm.agent(7).state();
         swarm.act(7, agent -> agent.leave(swarm.nowNanos()));
@@ -147,9 +128,9 @@ class TombstonesTest {
         }
     }
 
-    /** These agents meet each other first, and hold a tombstone that is old enough to be collected. */
+    /** These agents contact each other first, and have a tombstone that is old enough to be collected. */
     @Test
-    void agentsThatWereAwayTogetherBringNothingDeadBack() {
+    void agentsThatReturnTogetherResurrectNoDeletedKey() {
         Swarm swarm = withKeys(8, 76);
         swarm.delete(0, "key49");
         assertTrue(swarm.until(swarm::agrees, 5 * SECOND));
@@ -165,9 +146,9 @@ class TombstonesTest {
         swarm.restart(6, 1, held, 7);
         swarm.restart(7, 1, held, 6);
         swarm.run(3 * SECOND);
-        assertTrue(holds(swarm, 7, "key1"), "it has met nobody who knows better");
+        assertTrue(holds(swarm, 7, "key1"), "it has not seen the higher watermark yet");
         swarm.act(7, agent -> agent.seeds(swarm.nowNanos(), SeedList.of(List.of(Swarm.address(0)))));
-        assertTrue(swarm.until(() -> swarm.agrees() && swarm.believes(0, 1, 2, 3, 4, 5, 6, 7), 60 * SECOND));
+        assertTrue(swarm.until(() -> swarm.agrees() && swarm.allSeeAlive(0, 1, 2, 3, 4, 5, 6, 7), 60 * SECOND));
         for (int agent = 0; agent < 8; agent++) {
             for (int i = 0; i < 49; i++) {
                 assertEquals(i >= 25, holds(swarm, agent, "key" + i), "key" + i + " at " + agent);
@@ -175,9 +156,9 @@ class TombstonesTest {
         }
     }
 
-    /** Without this, no agent would know what was collected once all have restarted. */
+    /** Otherwise no agent would know what was collected once all have restarted. */
     @Test
-    void whoRestartsKeepsItsWatermark() {
+    void theWatermarkSurvivesARestart() {
         Swarm swarm = withKeys(3, 79);
         swarm.delete(0, "key1");
         assertTrue(swarm.until(() -> swarm.agent(2).state().watermark() > 0, 400 * SECOND));
@@ -185,13 +166,13 @@ class TombstonesTest {
         var held = swarm.agent(2).state();
         swarm.crash(2);
         swarm.restart(2, 1, held, 0);
-        assertTrue(swarm.until(() -> swarm.believes(0, 1, 2), 10 * SECOND));
+        assertTrue(swarm.until(() -> swarm.allSeeAlive(0, 1, 2), 10 * SECOND));
         assertEquals(held.watermark(), swarm.agent(2).state().watermark());
     }
 
-    /** Entries that the agent wrote while it was away, after the watermark, are not lost. */
+    /** Entries that the agent wrote while disconnected survive if they are above the watermark. */
     @Test
-    void anAgentThatWasAwayKeepsWhatItWroteLately() {
+    void aReturningAgentKeepsItsRecentWrites() {
         Swarm swarm = withKeys(5, 74);
         var held = swarm.agent(4).state();
         swarm.act(4, agent -> agent.leave(swarm.nowNanos()));

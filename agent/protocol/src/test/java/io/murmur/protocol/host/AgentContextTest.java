@@ -38,12 +38,12 @@ class AgentContextTest {
         return local(new Allowance(datagramsMax, 1_000), others);
     }
 
-    private AgentContext local(Allowance allowance, Member... others) {
+    private AgentContext local(Allowance budget, Member... others) {
         List<Member> all = new ArrayList<>(List.of(others));
         all.add(member(1, Status.ALIVE));
         State state = State.empty(Limits.DEFAULT);
         return new AgentContext(
-                1, host, tools, new SeededRandom(9), allowance, Roster.of(all), state, new HybridClock(0, 1_000));
+                1, host, tools, new SeededRandom(9), budget, Roster.of(all), state, new HybridClock(0, 1_000));
     }
 
     private static Member member(long id, Status status) {
@@ -55,7 +55,7 @@ class AgentContextTest {
     }
 
     @Test
-    void sendsNoMoreThanItsAllowanceInAnInterval() {
+    void sendsNoMoreThanItsBudgetInAnInterval() {
         AgentContext local = local(3);
         local.now(5_000);
         for (int i = 0; i < 10; i++) {
@@ -73,9 +73,9 @@ class AgentContextTest {
         assertTrue(local.send(PEER, new Message.Same(0)));
     }
 
-    /** However busy the agent is, some datagrams are kept for urgent messages. Those may also take the rest. */
+    /** Part of the budget is reserved for urgent messages, which may also use the rest. */
     @Test
-    void whatMustNotWaitHasAPartOfTheAllowanceToItself() {
+    void urgentMessagesHaveAReservedBudget() {
         AgentContext local = local(new Allowance(5, 5, 2, 1_000));
         local.now(5_000);
         for (int i = 0; i < 4; i++) {
@@ -91,9 +91,9 @@ class AgentContextTest {
         assertEquals(10, host.takeSent().size());
     }
 
-    /** Datagrams without entries still go out, and a reply learns that there is no room for entries. */
+    /** Datagrams without entries are still sent, and the reply reports that it was throttled. */
     @Test
-    void sendsNoMoreEntriesThanItsAllowanceInAnInterval() {
+    void sendsNoMoreEntriesThanItsPayloadBudgetInAnInterval() {
         AgentContext local = local(new Allowance(10, 2, 0, 1_000));
         for (int interval = 5; interval < 8; interval++) {
             local.now(interval * 1_000L);
@@ -107,25 +107,27 @@ class AgentContextTest {
             assertFalse(local.send(PEER, new Message.Fragment(1, 2, 3, 0, Bytes.of(new byte[3]))));
             assertFalse(local.sendUrgent(PEER, new Message.Chunk(Hash.ZERO, 3, 0, Bytes.of(new byte[3]))));
             assertTrue(local.send(PEER, new Message.Same(4)));
-            List<Message> said = host.takeSent().stream()
+            List<Message> messages = host.takeSent().stream()
                     .flatMap(sent -> sent.messages().stream())
                     .toList();
-            assertEquals(2, said.stream().filter(Message.Push.class::isInstance).count());
-            assertEquals(5, said.stream().filter(Message.Same.class::isInstance).count());
+            assertEquals(
+                    2, messages.stream().filter(Message.Push.class::isInstance).count());
+            assertEquals(
+                    5, messages.stream().filter(Message.Same.class::isInstance).count());
             assertEquals(List.of(new Event.Throttled()), host.takeEvents());
         }
     }
 
-    /** No other datagram may take the room of waiting entries, whatever is sent before and between them. */
+    /** No other datagram may use the budget reserved for queued entries, in whatever order they are sent. */
     @Test
-    void entriesThatWaitedForAnIntervalAllLeaveInIt() {
+    void queuedEntriesAreAllSentInTheIntervalReservedForThem() {
         SeededRandom random = new SeededRandom(3);
         for (int interval = 1; interval < 500; interval++) {
             int all = 2 + random.nextInt(12);
             int kept = random.nextInt(all);
-            Allowance allowance = new Allowance(all, 1 + random.nextInt(all), kept, 1_000);
-            AgentContext local = local(allowance);
-            int waiting = 1 + random.nextInt(Math.min(allowance.payloadsMax(), all - kept));
+            Allowance budget = new Allowance(all, 1 + random.nextInt(all), kept, 1_000);
+            AgentContext local = local(budget);
+            int waiting = 1 + random.nextInt(Math.min(budget.payloadsMax(), all - kept));
             local.limiter().keepForEntries(waiting);
             local.now(interval * 1_000L);
             for (int i = 0; i < waiting; i++) {
@@ -136,44 +138,44 @@ class AgentContextTest {
                         local.sendUrgent(PEER, new Message.Same(i));
                     }
                 }
-                assertTrue(local.send(PEER, new Message.Push(0, entry(1))), allowance + ", " + waiting + " wait");
+                assertTrue(local.send(PEER, new Message.Push(0, entry(1))), budget + ", " + waiting + " wait");
             }
             assertTrue(host.takeSent().size() <= all);
         }
     }
 
     @Test
-    void whileEntriesWaitOthersLeaveRoomForThemAndForAnswersAndWhatIsUrgentHasWhatIsKept() {
+    void honoursTheReservesForEntriesResponsesAndUrgentMessages() {
         AgentContext local = local(new Allowance(12, 4, 2, 1_000));
         local.now(5_000);
         assertTrue(local.send(PEER, new Message.Same(0)));
         local.limiter().keepForEntries(4);
         assertEquals(9, others(local), "from the next interval on");
         local.now(6_000);
-        assertEquals(3, others(local), "of 10, but for 4 that wait and half of the others");
+        assertEquals(3, others(local), "10, less 4 for queued entries and 3 for responses");
         for (int i = 0; i < 4; i++) {
             assertEquals(i < 2, local.sendUrgent(PEER, new Message.Same(i)));
         }
         for (int i = 0; i < 5; i++) {
             assertEquals(i < 4, local.send(PEER, new Message.Push(0, entry(1))));
         }
-        assertEquals(3, others(local), "what was left free for answers");
+        assertEquals(3, others(local), "the response reserve");
         local.limiter().keepForEntries(0);
         local.now(7_000);
-        assertEquals(10, others(local), "nobody waits");
+        assertEquals(10, others(local), "nothing is queued");
     }
 
     private static int others(AgentContext local) {
-        int said = 0;
-        while (local.send(PEER, new Message.Same(said))) {
-            said++;
+        int count = 0;
+        while (local.send(PEER, new Message.Same(count))) {
+            count++;
         }
-        return said;
+        return count;
     }
 
-    /** A root must be calculated before it is sent, and that is costly. */
+    /** Computing a root is expensive. */
     @Test
-    void tellsItsRootOnlyWhereAMessageIsAboutTheState() {
+    void sendsItsRootOnlyWithMessagesThatNeedIt() {
         AgentContext local = local(100);
         local.state(local.state().apply(List.of(entry(1))));
         long hashes = tools.hasher().count();
@@ -194,7 +196,7 @@ class AgentContextTest {
     }
 
     @Test
-    void anAllowanceLetsSomethingThrough() {
+    void rejectsAnInvalidSendBudget() {
         assertThrows(IllegalArgumentException.class, () -> new Allowance(0, 1));
         assertThrows(IllegalArgumentException.class, () -> new Allowance(1, 0));
         assertThrows(IllegalArgumentException.class, () -> new Allowance(2, 0, 0, 1));
@@ -210,7 +212,7 @@ class AgentContextTest {
     }
 
     @Test
-    void drawsOnlyOthersThatAreThought() {
+    void drawsOnlyLivePeers() {
         AgentContext local = local(1, member(2, Status.ALIVE), member(3, Status.DEAD), member(4, Status.SUSPECT));
         boolean[] met = new boolean[5];
         for (int i = 0; i < 500; i++) {
@@ -225,9 +227,9 @@ class AgentContextTest {
         assertEquals(0, local(1).peers());
     }
 
-    /** In the small half of a partition, the agent must find the few live members among the many dead. */
+    /** On the minority side of a partition, the agent must find the few live members among many dead ones. */
     @Test
-    void findsTheOneWhoLivesAmongThousandsOfDead() {
+    void findsTheOnlyLivePeerAmongThousandsOfDead() {
         Member[] others = new Member[3_000];
         for (int i = 0; i < others.length; i++) {
             others[i] = member((i + 2) * 0x9E3779B97F4A7C15L, i == 1_234 ? Status.ALIVE : Status.DEAD);
@@ -239,32 +241,33 @@ class AgentContextTest {
     }
 
     @Test
-    void aReplyGathersMessagesInAsFewDatagramsAsTheyFit() {
+    void aReplyPacksMessagesIntoAsFewDatagramsAsPossible() {
         Reply reply = new Reply().begin(local(100), PEER, Scope.GROUP);
-        List<Message> said = new ArrayList<>();
+        List<Message> messages = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
             Message message = new Message.Offer(i, i, i);
-            said.add(message);
+            messages.add(message);
             reply.say(message);
         }
         reply.flush();
         reply.flush();
         List<RecordingHost.Sent> sent = host.takeSent();
         assertEquals(12, sent.size());
-        assertEquals(said, sent.stream().flatMap(one -> one.messages().stream()).toList());
+        assertEquals(
+                messages, sent.stream().flatMap(one -> one.messages().stream()).toList());
         assertTrue(sent.stream()
                 .allMatch(one -> one.to().equals(PEER) && one.bytes().length() <= 1_200));
         assertFalse(reply.exhausted());
     }
 
     @Test
-    void aReplyThatSaysNothingSendsNothing() {
+    void anEmptyReplySendsNothing() {
         new Reply().begin(local(1), PEER, Scope.GROUP).flush();
         assertTrue(host.takeSent().isEmpty());
     }
 
     @Test
-    void aReplyRefusesAnEntryThatIsLongerThanADatagram() {
+    void aReplyRejectsAnEntryThatIsLongerThanADatagram() {
         Reply reply = new Reply().begin(local(100), PEER, Scope.GROUP);
         assertFalse(reply.push(0, entry(2_000)));
         assertTrue(reply.push(0, entry(1_000)));
@@ -274,7 +277,7 @@ class AgentContextTest {
     }
 
     @Test
-    void aReplyThatUsesUpTheAllowanceSaysSo() {
+    void aReplyReportsAnExhaustedBudget() {
         Reply reply = new Reply().begin(local(2), PEER, Scope.GROUP);
         for (int i = 0; i < 500; i++) {
             reply.say(new Message.Offer(i, i, i));

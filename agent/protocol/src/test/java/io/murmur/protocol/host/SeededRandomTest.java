@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the seed alone determines the numbers. */
 class SeededRandomTest {
-    /** The first numbers of SplitMix64 for the seed 1234567, as its authors' reference code gives them. */
+    /** The first outputs for seed 1234567, from the authors' reference implementation. */
     @Test
     void isSplitMix64() {
         SeededRandom random = new SeededRandom(1_234_567);
@@ -37,7 +37,7 @@ class SeededRandomTest {
     }
 
     @Test
-    void otherSeedsThrowOtherNumbers() {
+    void differentSeedsGiveDifferentNumbers() {
         assertNotEquals(new SeededRandom(1).nextLong(), new SeededRandom(2).nextLong());
         assertEquals(new SeededRandom(1).nextLong(), new SeededRandom(1).nextLong());
     }

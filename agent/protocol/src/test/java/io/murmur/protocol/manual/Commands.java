@@ -14,9 +14,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Describes a program's exit codes, commands and options for the manual, as picocli knows them. */
+/** Generates the manual's reference of a program's exit codes, commands and options from its picocli model. */
 public final class Commands {
-    /** An option of at least so many commands, or of all commands of a smaller program, is described once. */
+    /** An option of at least this many commands, or of all commands of a smaller program, is listed only once. */
     private static final int SHARED = 5;
 
     private final StringBuilder text = new StringBuilder();
@@ -28,7 +28,7 @@ public final class Commands {
         commands.stream().flatMap(Commands::arguments).forEach(one -> takenBy.merge(row(one), 1, Integer::sum));
     }
 
-    /** Returns the part of a page about a program. */
+    /** Returns the reference section for a program. */
     public static String of(CommandLine program) {
         Commands made = new Commands(program);
         made.exitCodes();
@@ -55,7 +55,7 @@ public final class Commands {
         return takenBy.getOrDefault(row, 0) >= Math.min(SHARED, commands.size());
     }
 
-    /** Returns whether a command does something itself, and not only through its subcommands. */
+    /** Returns whether a command can be run itself, rather than only grouping subcommands. */
     private boolean isOne(CommandSpec spec) {
         return spec.subcommands().isEmpty()
                 || spec.userObject() instanceof Callable<?>

@@ -1,6 +1,5 @@
 /**
- * The pages of the manual that are made from the code. Each has a test that keeps it current, in the module that it is
- * about.
+ * Support for generated pages of the manual. Each page has a test, in the module it describes, that keeps it current.
  */
 @NullMarked
 package io.murmur.protocol.manual;

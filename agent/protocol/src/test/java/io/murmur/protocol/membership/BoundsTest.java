@@ -11,36 +11,23 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.testing.Rig;
 import io.murmur.protocol.testing.Swarm;
+import io.murmur.protocol.testing.TestSettings;
 import io.murmur.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
-/** Checks that an agent remembers a bounded amount about members, whatever its peers send. */
+/** Checks that membership uses bounded memory, whatever peers send. */
 class BoundsTest {
     private static final int MEMBERS_MAX = 60;
     private static final int BYTES_MAX = 300_000;
 
     private static Settings tight() {
-        Settings lan = Settings.lan();
-        MembershipSettings m = lan.membership();
-        return lan.with(new MembershipSettings(
-                m.probeIntervalNanos(),
-                m.probeTimeoutNanos(),
-                m.indirectProbes(),
-                m.suspicionScale(),
-                m.suspicionFactorMax(),
-                m.confirmations(),
-                m.eagerProbes(),
-                m.awarenessMax(),
-                m.joinRetryNanos(),
-                m.healIntervalNanos(),
-                m.forgetNanos(),
-                MEMBERS_MAX));
+        return TestSettings.withMembersMax(Settings.lan(), MEMBERS_MAX);
     }
 
     private final Rig rig = new Rig(5, tight());
 
     @Test
-    void inventedMembersNeverFillTheMemory() {
+    void forgedMembersUseBoundedMemory() {
         SeededRandom random = new SeededRandom(3);
         for (int i = 0; i < 6_000; i++) {
             Status status = Status.ofCode(random.nextInt(4));
@@ -57,7 +44,7 @@ class BoundsTest {
     }
 
     @Test
-    void membersThatComeAndGoNeverFillTheMemory() {
+    void flappingMembersUseBoundedMemory() {
         for (int i = 0; i < 6_000; i++) {
             Member member = Swarm.member(1 + i % 4).with(i / 4, Status.ofCode(i / 4 % 4));
             rig.hear(1, new Message.Update(member, i));
@@ -70,7 +57,7 @@ class BoundsTest {
     }
 
     @Test
-    void askingForProbesNeverFillsTheMemory() {
+    void pingRequestsUseBoundedMemory() {
         for (int i = 0; i < 6_000; i++) {
             rig.hear(1, new Message.PingRequest(i, i, Swarm.address(i % 200)), new Message.Ack(i), new Message.Nack(i));
             if (i % 1_000 == 0) {
@@ -81,9 +68,9 @@ class BoundsTest {
         assertTrue(rig.footprint() <= BYTES_MAX, rig.footprint() + " bytes");
     }
 
-    /** Timers cannot be cancelled, so the claims of peers must not start many. */
+    /** Timers cannot be cancelled, so peers' claims must not be able to create many. */
     @Test
-    void suspicionsOfOneMemberAwaitOneTimerEach() {
+    void repeatedSuspicionsScheduleFewTimers() {
         for (int i = 0; i < 5_000; i++) {
             rig.hear(1, new Message.Update(Swarm.member(2).with(i, Status.SUSPECT), i));
         }

@@ -16,11 +16,11 @@ import io.murmur.protocol.wire.Message;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks what one agent believes of claims about members. */
+/** Checks how one agent applies claims about members. */
 class ClaimsTest {
     private final Rig rig = new Rig(5, Settings.lan());
 
-    private Member held(int index) {
+    private Member member(int index) {
         Member member = rig.agent().roster().find(Swarm.member(index).id());
         assertNotNull(member);
         return member;
@@ -37,17 +37,17 @@ class ClaimsTest {
     }
 
     @Test
-    void theLaterIncarnationWinsAndWithinOneTheGraverStatus() {
+    void theHigherIncarnationWinsAndThenTheMoreSevereStatus() {
         rig.hear(1, claim(2, 3, Status.ALIVE));
-        assertEquals(3, held(2).incarnation());
+        assertEquals(3, member(2).incarnation());
         rig.hear(1, claim(2, 2, Status.DEAD));
-        assertEquals(Status.ALIVE, held(2).status());
+        assertEquals(Status.ALIVE, member(2).status());
         rig.hear(1, claim(2, 3, Status.DEAD));
-        assertEquals(Status.DEAD, held(2).status());
+        assertEquals(Status.DEAD, member(2).status());
         rig.hear(1, claim(2, 3, Status.ALIVE));
-        assertEquals(Status.DEAD, held(2).status());
+        assertEquals(Status.DEAD, member(2).status());
         rig.hear(1, claim(2, 4, Status.ALIVE));
-        assertEquals(Status.ALIVE, held(2).status());
+        assertEquals(Status.ALIVE, member(2).status());
     }
 
     @Test
@@ -57,32 +57,32 @@ class ClaimsTest {
             assertNull(rig.agent().roster().find(Swarm.member(9).id()));
         }
         rig.hear(1, claim(9, 0, Status.ALIVE));
-        assertEquals(Status.ALIVE, held(9).status());
+        assertEquals(Status.ALIVE, member(9).status());
     }
 
     @Test
     void aClaimAgainstThisAgentIsRefutedWithAHigherIncarnation() {
         for (Status contrary : List.of(Status.SUSPECT, Status.DEAD, Status.LEFT)) {
-            long before = held(0).incarnation();
+            long before = member(0).incarnation();
             rig.hear(1, claim(0, before, contrary));
-            assertEquals(Swarm.member(0).with(before + 1, Status.ALIVE), held(0));
+            assertEquals(Swarm.member(0).with(before + 1, Status.ALIVE), member(0));
             assertEquals(List.of(new Event.Refuted(before + 1)), rig.events(Event.Refuted.class));
         }
     }
 
     @Test
-    void aFalseClaimAtTheHighestIncarnationIsRefutedAsWell() {
+    void aForgedClaimAtTheHighestIncarnationIsRefuted() {
         long half = 1L << 62;
         rig.hear(1, claim(0, half, Status.DEAD), claim(2, half, Status.ALIVE));
-        assertEquals(half + 1, held(0).incarnation());
+        assertEquals(half + 1, member(0).incarnation());
         rig.hear(1, claim(0, Long.MAX_VALUE, Status.DEAD), claim(2, Long.MAX_VALUE, Status.DEAD));
-        assertEquals(Swarm.member(0).with(0, Status.ALIVE), held(0));
-        assertEquals(Status.DEAD, held(2).status());
+        assertEquals(Swarm.member(0).with(0, Status.ALIVE), member(0));
+        assertEquals(Status.DEAD, member(2).status());
         rig.hear(1, claim(2, 0, Status.ALIVE));
-        assertEquals(Status.ALIVE, held(2).status());
+        assertEquals(Status.ALIVE, member(2).status());
     }
 
-    /** An agent that answers too late must not accuse others at full speed (Lifeguard §IV-A). */
+    /** A slow agent must not keep accusing others at the full rate (Lifeguard §IV-A). */
     @Test
     void anAgentThatIsSuspectedSlowsDown() {
         rig.hear(1, claim(0, 0, Status.SUSPECT));
@@ -94,27 +94,30 @@ class ClaimsTest {
     }
 
     @Test
-    void anOldClaimAgainstThisAgentNeedsNoAnswer() {
+    void aStaleClaimAgainstThisAgentIsNotRefuted() {
         rig.hear(1, claim(0, 4, Status.SUSPECT));
-        assertEquals(5, held(0).incarnation());
+        assertEquals(5, member(0).incarnation());
         rig.hear(1, claim(0, 4, Status.DEAD), claim(0, 5, Status.ALIVE));
-        assertEquals(5, held(0).incarnation());
+        assertEquals(5, member(0).incarnation());
     }
 
-    /** There is no higher incarnation to refute it with, but the agent must not fail. */
+    /** The refutation wraps around, and the incarnation must stay non-negative. */
     @Test
     void aClaimWithTheHighestIncarnationDoesNoHarm() {
         for (Status status : Status.values()) {
             rig.hear(1, claim(0, Long.MAX_VALUE, status));
             rig.hear(1, claim(0, Long.MAX_VALUE - 1, status));
         }
-        assertEquals(Status.ALIVE, held(0).status());
-        assertTrue(held(0).incarnation() >= 0);
+        assertEquals(Status.ALIVE, member(0).status());
+        assertTrue(member(0).incarnation() >= 0);
     }
 
-    /** This agent got no answer either, so it is one of two accusers. That is half of the logarithmic way down. */
+    /**
+     * This agent's own probe fails too, which makes two accusers and takes the timeout halfway down its logarithmic
+     * scale.
+     */
     @Test
-    void aSuspectThatFewAccuseHasLongToObject() {
+    void aSuspicionWithFewConfirmationsHasALongTimeout() {
         Rig few = new Rig(20, Settings.lan());
         few.hear(1, claim(2, 0, Status.SUSPECT));
         few.run(2_500 * MILLI);
@@ -124,7 +127,7 @@ class ClaimsTest {
     }
 
     @Test
-    void confirmationsByOthersShortenTheTimeToObject() {
+    void confirmationsShortenTheSuspicionTimeout() {
         Rig confirmed = new Rig(20, Settings.lan());
         confirmed.hear(1, claim(2, 0, Status.SUSPECT, 1));
         for (int accuser = 3; accuser < 6; accuser++) {
@@ -147,14 +150,14 @@ class ClaimsTest {
     }
 
     @Test
-    void whoeverObjectsInTimeLives() {
+    void aTimelyRefutationClearsTheSuspicion() {
         rig.hear(1, claim(2, 0, Status.SUSPECT)).hear(2, claim(2, 1, Status.ALIVE, 2));
         rig.run(600 * MILLI);
-        assertEquals(Status.ALIVE, held(2).status());
+        assertEquals(Status.ALIVE, member(2).status());
     }
 
     @Test
-    void whoCountsAsGoneIsToldSo() {
+    void aSenderThatIsMarkedDeadIsNotified() {
         rig.hear(1, claim(2, 0, Status.DEAD));
         rig.said();
         rig.hear(2, new Message.Digest(1));
@@ -162,7 +165,7 @@ class ClaimsTest {
     }
 
     @Test
-    void aPingForAnotherAgentIsNotAnswered() {
+    void aPingForAnotherAgentIsNotAcknowledged() {
         rig.hear(1, new Message.Ping(7, Swarm.member(3).id()));
         assertTrue(rig.saidTo(Swarm.address(1)).stream().noneMatch(Message.Ack.class::isInstance));
         rig.hear(1, new Message.Ping(8, Swarm.member(0).id()));
@@ -170,7 +173,7 @@ class ClaimsTest {
     }
 
     @Test
-    void aRelayPassesTheAnswerOnAndSaysSoWhenThereIsNone() {
+    void aRelayForwardsTheAckOrSendsANack() {
         rig.hear(1, new Message.PingRequest(40, Swarm.member(2).id(), Swarm.address(2)));
         Message.Ping ping = rig.saidTo(Swarm.address(2)).stream()
                 .filter(Message.Ping.class::isInstance)
@@ -186,7 +189,7 @@ class ClaimsTest {
         assertTrue(rig.saidTo(Swarm.address(1)).contains(new Message.Nack(41)));
     }
 
-    /** Other agents may ask for probes, but not for so many that the agent cannot run its own. */
+    /** Ping requests from peers must not crowd out the agent's own probes. */
     @Test
     void requestsOfOthersDoNotKeepAnAgentFromProbing() {
         for (int i = 0; i < 200; i++) {
@@ -203,7 +206,7 @@ class ClaimsTest {
             own |= rig.run(100 * MILLI).said().stream()
                     .anyMatch(message -> message instanceof Message.Ping ping && isMember(ping.target()));
         }
-        assertTrue(own, "the agent probes nobody");
+        assertTrue(own, "the agent sent no probe of its own");
     }
 
     private static boolean isMember(long id) {

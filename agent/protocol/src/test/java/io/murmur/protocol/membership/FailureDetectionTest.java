@@ -13,8 +13,8 @@ import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Roster;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.state.Scope;
-import io.murmur.protocol.testing.Chronicle;
 import io.murmur.protocol.testing.Datagram;
+import io.murmur.protocol.testing.History;
 import io.murmur.protocol.testing.Rig;
 import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.wire.Message;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that all agents soon notice a dead member, and do not take live ones for dead. */
+/** Checks that all agents detect a failure quickly, without false positives. */
 class FailureDetectionTest {
     private static long deaths(Swarm swarm) {
         return swarm.chronicle()
@@ -34,12 +34,12 @@ class FailureDetectionTest {
     }
 
     /**
-     * A probe every second meets the dead member within a few intervals. Two timeouts and the shortest suspicion
-     * follow. If confirmations are lost, the longest suspicion is the bound.
+     * Some probe reaches the failed member within a few intervals. Two timeouts and the minimum suspicion timeout
+     * follow. If confirmations are lost, the maximum suspicion timeout is the bound.
      */
     @ParameterizedTest
     @CsvSource({"3, 4000", "10, 2800", "100, 3500"})
-    void aDeadMemberIsDeadToAllWithinTheTimeThatTheSettingsImply(int size, long medianMillisMax) {
+    void allAgentsDetectAFailureWithinTheConfiguredBound(int size, long medianMillisMax) {
         MembershipSettings settings = Settings.lan().membership();
         long most = (long) (settings.suspicionNanosMin(size) * settings.suspicionFactorMax())
                 + 2L * size * settings.probeIntervalNanos();
@@ -54,33 +54,31 @@ class FailureDetectionTest {
                     Math.min(most, 60 * SECOND)));
             times.add((swarm.nowNanos() - crashed) / MILLI);
             swarm.run(5 * SECOND);
-            assertEquals(size - 1, deaths(swarm), "nobody else died");
+            assertEquals(size - 1, deaths(swarm), "no false positives");
         }
         Collections.sort(times);
         assertTrue(times.get(2) <= medianMillisMax, "milliseconds " + times);
     }
 
-    /**
-     * Without more relays, a larger swarm with loss would have more false suspicions, and each is told to all agents.
-     */
+    /** Without more relays, a larger lossy swarm would have more false suspicions, each gossiped to every agent. */
     @ParameterizedTest
     @CsvSource({"10, 3", "100, 4", "1000, 5", "100000, 9"})
-    void theLargerTheSwarmTheMoreRelaysAreAskedBeforeAMemberIsSuspected(int size, int relays) {
+    void aLargerSwarmUsesMoreRelays(int size, int relays) {
         Rig rig = new Rig(size, Settings.lan());
         rig.run(2 * SECOND);
-        List<Message> said = rig.said();
-        Message.PingRequest first = said.stream()
+        List<Message> sent = rig.said();
+        Message.PingRequest first = sent.stream()
                 .filter(Message.PingRequest.class::isInstance)
                 .map(Message.PingRequest.class::cast)
                 .findFirst()
                 .orElseThrow();
-        assertEquals(relays, Collections.frequency(said, first));
+        assertEquals(relays, Collections.frequency(sent, first));
     }
 
-    /** Without this, the timer of that suspicion would be due at once, for ever. */
+    /** Otherwise the suspicion's timer would fire in an endless loop. */
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aSuspicionEndsWithTheGroupOfWhoWasSuspected() {
+    void aSuspicionIsDroppedWhenTheSuspectIsNoLongerInTheGroup() {
         AgentContext[] inner = new AgentContext[1];
         Rig rig = new Rig(4, Settings.lan(), local -> {
             inner[0] = local;
@@ -135,7 +133,7 @@ class FailureDetectionTest {
     }
 
     @Test
-    void aDeadMemberIsSeenDeadThoughAThirdOfAllIsLost() {
+    void detectsAFailureAtThirtyPercentLoss() {
         Swarm swarm = Swarm.of(20, Settings.lan(), 54);
         swarm.network().loss(0.3);
         swarm.run(5 * SECOND);
@@ -160,7 +158,7 @@ class FailureDetectionTest {
                                 change -> change.member().status() == Status.SUSPECT));
     }
 
-    /** A suspected member hears of it and refutes it. */
+    /** A suspect learns of the suspicion and refutes it. */
     @Test
     void aMemberThatWasAwayForASecondRefutes() {
         Swarm swarm = Swarm.of(15, Settings.lan(), 56);
@@ -212,7 +210,7 @@ class FailureDetectionTest {
     private static int awareness(Swarm swarm) {
         return swarm.chronicle().observations().stream()
                 .filter(observed -> observed.agent() == 3)
-                .map(Chronicle.Observation::event)
+                .map(History.Observation::event)
                 .filter(Event.AwarenessChanged.class::isInstance)
                 .map(event -> ((Event.AwarenessChanged) event).awareness())
                 .reduce(0, (_, last) -> last);

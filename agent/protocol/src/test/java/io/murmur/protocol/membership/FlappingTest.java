@@ -11,16 +11,16 @@ import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.testing.Swarm;
 import org.junit.jupiter.api.Test;
 
-/** Checks that one member with a bad link does not keep a whole swarm busy. */
+/** Checks that one member with a flapping link does not keep the entire swarm busy. */
 class FlappingTest {
     private static final int AGENTS = 100;
     private static final int BAD = 7;
     private static final int CUTS = 3;
-    /** An agent tells each claim some 12 times, and a third of these datagrams is answered. Probes come on top. */
+    /** An agent sends each claim about 12 times, and a third of those datagrams get a response. Probes add to that. */
     private static final int DATAGRAMS_PER_CLAIM = 27;
 
     @Test
-    void nobodyComparesStatesBecauseAMemberComesAndGoes() {
+    void aFlappingMemberCausesBoundedTrafficAndNoOtherDeaths() {
         Swarm swarm = Swarm.of(AGENTS, Settings.lan(), 93);
         swarm.network().latency(MILLI, 20 * MILLI);
         swarm.run(10 * SECOND);

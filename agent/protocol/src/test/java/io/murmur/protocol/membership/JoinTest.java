@@ -32,7 +32,7 @@ class JoinTest {
         for (int i = 0; i < size; i++) {
             swarm.join(0);
         }
-        assertTrue(swarm.until(() -> swarm.believes(upTo(size)), 10 * SECOND));
+        assertTrue(swarm.until(() -> swarm.allSeeAlive(upTo(size)), 10 * SECOND));
         return swarm;
     }
 
@@ -44,13 +44,13 @@ class JoinTest {
             for (int i = 0; i < size; i++) {
                 swarm.join(0, 1);
             }
-            assertTrue(swarm.until(() -> swarm.believes(upTo(size)), millisMax * MILLI), "seed " + seed);
+            assertTrue(swarm.until(() -> swarm.allSeeAlive(upTo(size)), millisMax * MILLI), "seed " + seed);
             assertTrue(swarm.running().stream().allMatch(agent -> agent.lifecycle() == Lifecycle.READY));
         }
     }
 
     @Test
-    void agentsJoinThoughMuchIsLost() {
+    void agentsJoinAtThirtyPercentLoss() {
         Swarm swarm = new Swarm(Settings.lan(), 42);
         swarm.network().loss(0.3);
         for (int i = 0; i < 20; i++) {
@@ -61,7 +61,7 @@ class JoinTest {
     }
 
     @Test
-    void anAgentWaitsForItsSeedHoweverLong() {
+    void anAgentWaitsForItsSeedIndefinitely() {
         Swarm swarm = new Swarm(Settings.lan(), 43);
         swarm.join();
         swarm.crash(0);
@@ -69,20 +69,20 @@ class JoinTest {
         swarm.run(60 * SECOND);
         assertEquals(Lifecycle.JOINING, swarm.agent(1).lifecycle());
         swarm.restart(0, 1);
-        assertTrue(swarm.until(() -> swarm.believes(0, 1), 10 * SECOND));
+        assertTrue(swarm.until(() -> swarm.allSeeAlive(0, 1), 10 * SECOND));
     }
 
     @Test
-    void whoComesLateLearnsAllThereIs() {
+    void aLateJoinerLearnsAllMembersAndEntries() {
         Swarm swarm = joined(15, 44);
         swarm.put(3, "key", "value");
         swarm.run(30 * SECOND);
         swarm.join(5);
-        assertTrue(swarm.until(() -> swarm.believes(upTo(16)) && swarm.agrees(), 2 * SECOND));
+        assertTrue(swarm.until(() -> swarm.allSeeAlive(upTo(16)) && swarm.agrees(), 2 * SECOND));
     }
 
     @Test
-    void whoLeavesIsKnownToHaveLeftBeforeItIsGone() {
+    void aLeaveReachesAllMembersBeforeTheAgentStops() {
         Swarm swarm = joined(20, 45);
         swarm.chronicle().clear();
         swarm.act(7, agent -> agent.leave(swarm.nowNanos()));
@@ -104,7 +104,7 @@ class JoinTest {
     }
 
     @Test
-    void whoHasLeftSaysNothingMore() {
+    void anAgentThatHasLeftSendsNothing() {
         Swarm swarm = joined(5, 46);
         swarm.act(2, agent -> agent.leave(swarm.nowNanos()));
         swarm.run(2 * SECOND);
@@ -114,12 +114,12 @@ class JoinTest {
     }
 
     @Test
-    void whoLeftMayComeBack() {
+    void anAgentThatHasLeftCanRejoin() {
         Swarm swarm = joined(8, 47);
         swarm.act(3, agent -> agent.leave(swarm.nowNanos()));
         swarm.run(5 * SECOND);
         swarm.restart(3, 1, 0);
-        assertTrue(swarm.until(() -> swarm.believes(upTo(8)), 5 * SECOND));
+        assertTrue(swarm.until(() -> swarm.allSeeAlive(upTo(8)), 5 * SECOND));
     }
 
     @Test
@@ -129,15 +129,15 @@ class JoinTest {
         swarm.run(30 * SECOND);
         assertEquals(Status.DEAD, Swarm.status(swarm.agent(0), 4));
         swarm.restart(4, 7, 0);
-        assertTrue(swarm.until(() -> swarm.believes(upTo(10)), 3 * SECOND));
+        assertTrue(swarm.until(() -> swarm.allSeeAlive(upTo(10)), 3 * SECOND));
         Member held = swarm.agent(0).roster().find(Swarm.member(4).id());
         assertNotNull(held);
         assertEquals(7, held.incarnation());
     }
 
-    /** The agent lost its disk, so the others know it by a higher incarnation than it does. */
+    /** The agent lost its disk, so its peers know a higher incarnation than it does. */
     @Test
-    void anAgentThatForgotItsIncarnationIsToldAndRaisesIt() {
+    void anAgentThatLostItsIncarnationLearnsAndExceedsIt() {
         Swarm swarm = joined(6, 49);
         swarm.crash(2);
         swarm.run(30 * SECOND);
@@ -146,7 +146,7 @@ class JoinTest {
         swarm.crash(2);
         swarm.run(SECOND);
         swarm.restart(2, 0, 0);
-        assertTrue(swarm.until(() -> swarm.believes(upTo(6)), 20 * SECOND));
+        assertTrue(swarm.until(() -> swarm.allSeeAlive(upTo(6)), 20 * SECOND));
         Member self = swarm.agent(2).roster().find(Swarm.member(2).id());
         assertNotNull(self);
         assertTrue(self.incarnation() > 9);

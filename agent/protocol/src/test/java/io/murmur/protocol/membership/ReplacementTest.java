@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ReplacementTest {
     private final Swarm swarm = Swarm.of(5, Settings.lan(), 91);
 
-    private boolean allSay(Status status, int index) {
+    private boolean allSee(Status status, int index) {
         return swarm.running().stream().allMatch(agent -> Swarm.status(agent, index) == status);
     }
 
@@ -27,32 +27,32 @@ class ReplacementTest {
     }
 
     @Test
-    void aMemberThatWasReplacedWhileDeadCountsAsGone() {
+    void aMemberReplacedWhileDeadIsMarkedAsLeft() {
         swarm.crash(3);
-        assertTrue(swarm.until(() -> allSay(Status.DEAD, 3), 30 * SECOND));
+        assertTrue(swarm.until(() -> allSee(Status.DEAD, 3), 30 * SECOND));
         replace(3);
-        assertTrue(swarm.until(() -> nobodyIsDead(5), 5 * SECOND));
+        assertTrue(swarm.until(() -> noMemberIsDead(5), 5 * SECOND));
         assertEquals(Status.LEFT, Swarm.status(swarm.agent(0), 3));
     }
 
     @Test
-    void aMemberThatWasReplacedBeforeAnybodyMissedItCountsAsGone() {
+    void aMemberReplacedBeforeItsFailureIsDetectedIsMarkedAsLeft() {
         swarm.crash(3);
         replace(3);
-        assertTrue(swarm.until(() -> allSay(Status.LEFT, 3), 30 * SECOND));
-        assertTrue(nobodyIsDead(5));
+        assertTrue(swarm.until(() -> allSee(Status.LEFT, 3), 30 * SECOND));
+        assertTrue(noMemberIsDead(5));
     }
 
-    private boolean nobodyIsDead(int live) {
+    private boolean noMemberIsDead(int live) {
         return swarm.running().stream()
                 .allMatch(agent -> agent.roster().dead() == 0 && agent.roster().live() == live);
     }
 
-    /** Two agents on one machine may have the same name, and an address may be given to another machine. */
+    /** Two agents on one machine may share a name, and an address may be reassigned to another machine. */
     @Test
-    void aDeadMemberIsWaitedForWhereOnlyItsNameOrItsAddressIsTakenOver() {
+    void reusingOnlyTheNameOrTheAddressDoesNotReplaceAMember() {
         swarm.crash(3);
-        assertTrue(swarm.until(() -> allSay(Status.DEAD, 3), 30 * SECOND));
+        assertTrue(swarm.until(() -> allSee(Status.DEAD, 3), 30 * SECOND));
         Member dead = Swarm.member(3);
         swarm.join(new Member(78, Swarm.address(8), 0, Status.ALIVE, dead.name()), Swarm.address(8), 0);
         swarm.join(new Member(79, dead.address(), 0, Status.ALIVE, "other"), dead.address(), 0);
@@ -68,23 +68,23 @@ class ReplacementTest {
     }
 
     @Test
-    void onlyTheDeadCanBeTakenOutOfService() {
+    void onlyDeadMembersCanBeDismissed() {
         assertFalse(dismiss(0, 3), "it lives");
-        assertFalse(dismiss(0, 40), "nobody knows it");
+        assertFalse(dismiss(0, 40), "it is unknown");
         swarm.crash(3);
-        assertTrue(swarm.until(() -> allSay(Status.DEAD, 3), 30 * SECOND));
+        assertTrue(swarm.until(() -> allSee(Status.DEAD, 3), 30 * SECOND));
         assertTrue(dismiss(0, 3));
         assertTrue(dismiss(0, 3), "again");
-        assertTrue(swarm.until(() -> allSay(Status.LEFT, 3), SECOND));
+        assertTrue(swarm.until(() -> allSee(Status.LEFT, 3), SECOND));
     }
 
     @Test
-    void aMemberThatWasTakenOutOfServiceByMistakeIsTakenBack() {
+    void aMemberDismissedByMistakeRejoins() {
         swarm.network().only((from, to) -> from == 3 == (to == 3));
         assertTrue(swarm.until(() -> Swarm.status(swarm.agent(0), 3) == Status.DEAD, 30 * SECOND));
         assertTrue(dismiss(0, 3));
         swarm.run(60 * SECOND);
         swarm.network().whole();
-        assertTrue(swarm.until(() -> swarm.believes(0, 1, 2, 3, 4), 15 * SECOND));
+        assertTrue(swarm.until(() -> swarm.allSeeAlive(0, 1, 2, 3, 4), 15 * SECOND));
     }
 }

@@ -22,7 +22,7 @@ class SeedsTest {
     }
 
     @Test
-    void anAgentWaitsForANameWithoutAnAddressAndAsksItAtOnce() {
+    void waitsForAnUnresolvedSeedAndContactsItOnceResolved() {
         Rig rig = started(UNRESOLVED);
         rig.run(600 * SECOND);
         assertEquals(Lifecycle.JOINING, rig.agent().lifecycle());
@@ -33,7 +33,7 @@ class SeedsTest {
     }
 
     @Test
-    void anAgentIsReadyOnceItsSeedsNameItAlone() {
+    void anAgentIsReadyOnceItIsItsOnlySeed() {
         Rig rig = started(SeedList.of(List.of(Swarm.address(0), Swarm.address(1))));
         rig.run(600 * SECOND);
         assertEquals(Lifecycle.JOINING, rig.agent().lifecycle());
@@ -45,7 +45,7 @@ class SeedsTest {
     }
 
     @Test
-    void rememberedMembersDelayReadinessForALimitedTimeAndAreStillAsked() {
+    void rememberedMembersDelayReadinessForALimitedTimeAndAreStillRetried() {
         Rig rig = started(new SeedList(List.of(), false, List.of(Swarm.address(1))));
         rig.run(20 * SECOND);
         assertEquals(Lifecycle.JOINING, rig.agent().lifecycle());

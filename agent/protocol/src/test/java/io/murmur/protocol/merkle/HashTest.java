@@ -60,7 +60,7 @@ class HashTest {
     }
 
     @Test
-    void knowsNothingFromSomething() {
+    void recognisesZeroAndChecksBounds() {
         assertTrue(Hash.ZERO.isZero());
         assertFalse(Hash.of(0, 0, 0, 1).isZero());
         assertThrows(IndexOutOfBoundsException.class, () -> Hash.ZERO.bit(Hash.BITS));

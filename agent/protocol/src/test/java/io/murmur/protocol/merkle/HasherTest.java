@@ -19,7 +19,7 @@ class HasherTest {
 
     private final Hasher hasher = new Hasher();
 
-    /** One hasher is used for all tries, so this also checks that one hash leaves nothing behind for the next. */
+    /** All tries share one hasher, so this also checks that no state leaks from one hash into the next. */
     @Property(tries = 500)
     void everyDomainIsBlake3InDeriveKeyMode(
             @ForAll Domain domain, @ForAll @Size(max = 3000) byte[] bytes, @ForAll @IntRange(max = 3000) int start) {

@@ -30,51 +30,51 @@ class ProofProperties {
 
     @Provide
     Arbitrary<Hash> keys() {
-        return Pebble.keys();
+        return TestLeaf.keys();
     }
 
     @Property(tries = 250)
-    void provesWhatIsThereAndThatNothingElseIs(
-            @ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash other) {
-        Trie<Pebble> trie = Pebble.trie(keys, hasher);
+    void provesInclusionAndAbsence(@ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash other) {
+        Trie<TestLeaf> trie = TestLeaf.trie(keys, hasher);
         Hash root = hasher.root(trie.hash(hasher), WATERMARK);
-        for (Pebble leaf : trie) {
+        for (TestLeaf leaf : trie) {
             Proof proof = trie.prove(leaf.key(), WATERMARK, hasher);
             assertEquals(new Present(leaf.content()), proof.verify(root, leaf.key(), hasher));
         }
-        Pebble there = trie.get(other);
+        TestLeaf there = trie.get(other);
         assertEquals(
                 there == null ? new Absent() : new Present(there.content()),
                 trie.prove(other, WATERMARK, hasher).verify(root, other, hasher));
     }
 
-    /** A proof may also hold for a second key that ends in the same gap. What it shows of that key must be true. */
+    /** A proof may also verify for a second key that ends in the same gap. Its verdict for that key must be true. */
     @Property(tries = 250)
-    void neverShowsAnythingFalseOfAnyKey(
+    void neverProvesAFalseStatementAboutAnyKey(
             @ForAll @Size(max = 40) List<@From("keys") Hash> keys,
             @ForAll("keys") Hash proved,
-            @ForAll("keys") Hash asked) {
-        Trie<Pebble> trie = Pebble.trie(keys, hasher);
+            @ForAll("keys") Hash queried) {
+        Trie<TestLeaf> trie = TestLeaf.trie(keys, hasher);
         Hash root = hasher.root(trie.hash(hasher), WATERMARK);
-        switch (trie.prove(proved, WATERMARK, hasher).verify(root, asked, hasher)) {
+        switch (trie.prove(proved, WATERMARK, hasher).verify(root, queried, hasher)) {
             case Present present -> {
-                assertEquals(proved, asked);
-                assertEquals(present.content(), assertNotNullLeaf(trie, asked).content());
+                assertEquals(proved, queried);
+                assertEquals(present.content(), assertNotNullLeaf(trie, queried).content());
             }
-            case Absent() -> assertNull(trie.get(asked));
-            case Invalid() -> assertTrue(!proved.equals(asked));
+            case Absent() -> assertNull(trie.get(queried));
+            case Invalid() -> assertTrue(!proved.equals(queried));
         }
     }
 
-    private static Pebble assertNotNullLeaf(Trie<Pebble> trie, Hash key) {
-        Pebble leaf = trie.get(key);
+    private static TestLeaf assertNotNullLeaf(Trie<TestLeaf> trie, Hash key) {
+        TestLeaf leaf = trie.get(key);
         assertNotNull(leaf);
         return leaf;
     }
 
     @Property(tries = 15)
-    void noBitOfItCanBeChanged(@ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash key) {
-        Trie<Pebble> trie = Pebble.trie(keys, hasher);
+    void flippingAnyBitInvalidatesAProof(
+            @ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash key) {
+        Trie<TestLeaf> trie = TestLeaf.trie(keys, hasher);
         Hash root = hasher.root(trie.hash(hasher), WATERMARK);
         byte[] bytes = encoded(trie.prove(key, WATERMARK, hasher));
         for (int bit = 0; bit < 8 * bytes.length; bit++) {
@@ -85,9 +85,9 @@ class ProofProperties {
     }
 
     @Property(tries = 150)
-    void cannotBeCutProlongedOrUsedForAnotherRoot(
+    void aProofCannotBeTruncatedExtendedOrUsedForAnotherRoot(
             @ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash key, @ForAll byte more) {
-        Trie<Pebble> trie = Pebble.trie(keys, hasher);
+        Trie<TestLeaf> trie = TestLeaf.trie(keys, hasher);
         Proof proof = trie.prove(key, WATERMARK, hasher);
         byte[] bytes = encoded(proof);
         for (int length = 0; length < bytes.length; length++) {
@@ -97,14 +97,14 @@ class ProofProperties {
         longer[bytes.length] = more;
         assertInstanceOf(Malformed.class, Proof.decode(longer, 0, longer.length));
         assertEquals(new Invalid(), proof.verify(hasher.root(trie.hash(hasher), WATERMARK + 1), key, hasher));
-        Trie<Pebble> changed = trie.put(Pebble.of(key, 99, hasher));
+        Trie<TestLeaf> changed = trie.put(TestLeaf.of(key, 99, hasher));
         assertEquals(new Invalid(), proof.verify(hasher.root(changed.hash(hasher), WATERMARK), key, hasher));
     }
 
     @Property(tries = 150)
     void decodesWhatItEncodedAnywhereInAnArray(
             @ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash key) {
-        Proof proof = Pebble.trie(keys, hasher).prove(key, WATERMARK, hasher);
+        Proof proof = TestLeaf.trie(keys, hasher).prove(key, WATERMARK, hasher);
         byte[] padded = new byte[proof.encodedLength() + 5];
         proof.encode(padded, 3);
         assertEquals(new Decoded(proof), Proof.decode(padded, 3, proof.encodedLength()));
@@ -113,7 +113,7 @@ class ProofProperties {
     }
 
     @Property(tries = 2000)
-    void anyBytesAreRefusedOrEncodeToThemselves(@ForAll @Size(max = 200) byte[] bytes, @ForAll boolean plausible) {
+    void anyBytesAreRejectedOrRoundTrip(@ForAll @Size(max = 200) byte[] bytes, @ForAll boolean plausible) {
         if (plausible && bytes.length > 11) {
             bytes[0] = (byte) (Math.floorMod(bytes[0], 3) + (bytes[0] & 4));
             bytes[1] &= 0x7f;
@@ -130,7 +130,7 @@ class ProofProperties {
     }
 
     @Example
-    void namesWhatIsWrong() {
+    void reportsWhyAnEncodingIsMalformed() {
         assertEquals(Proof.Reason.LENGTH, reason(new byte[10]));
         assertEquals(Proof.Reason.END, reason(new byte[] {3, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0}));
         assertEquals(Proof.Reason.END, reason(new byte[] {7, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0}));
@@ -148,11 +148,11 @@ class ProofProperties {
         assertInstanceOf(Decoded.class, Proof.decode(new byte[11], 0, 11));
     }
 
-    /** An attacker may hash a leaf into the half where it does not belong, but cannot prove a gap there. */
+    /** An attacker may hash a leaf into the wrong half, but cannot use it to prove absence. */
     @Example
-    void doesNotTakeAMisplacedLeafForAGap() {
-        Pebble misplaced = Pebble.of(Hash.of(-1, 0, 0, 1), 1, hasher);
-        Pebble sibling = Pebble.of(Hash.of(-1, 0, 0, 2), 2, hasher);
+    void aMisplacedLeafDoesNotProveAbsence() {
+        TestLeaf misplaced = TestLeaf.of(Hash.of(-1, 0, 0, 1), 1, hasher);
+        TestLeaf sibling = TestLeaf.of(Hash.of(-1, 0, 0, 2), 2, hasher);
         Hash root = hasher.root(hasher.node(misplaced.hash(), sibling.hash()), WATERMARK);
         byte[] bytes = new byte[12 + 3 * Hash.BYTES];
         bytes[0] = 1;
@@ -174,7 +174,7 @@ class ProofProperties {
         Random random = new Random(1);
         List<Hash> keys =
                 random.longs(100_000).mapToObj(first -> Hash.of(first, 0, 0, 0)).toList();
-        Trie<Pebble> trie = Pebble.trie(keys, hasher);
+        Trie<TestLeaf> trie = TestLeaf.trie(keys, hasher);
         int longest = 0;
         for (int i = 0; i < 1_000; i++) {
             longest =

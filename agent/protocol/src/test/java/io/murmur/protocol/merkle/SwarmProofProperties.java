@@ -18,53 +18,54 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
 
-/** Tests proofs against the swarm root, which covers the half of the keys that begin with 0. */
+/** Tests proofs against the swarm root, which covers the keys that start with 0. */
 class SwarmProofProperties {
     private final Hasher hasher = new Hasher();
 
     @Provide
     Arbitrary<Hash> keys() {
-        return Pebble.keys();
+        return TestLeaf.keys();
     }
 
-    private Hash swarmRoot(Trie<Pebble> trie) {
+    private Hash swarmRoot(Trie<TestLeaf> trie) {
         return hasher.swarmRoot(trie.hashAt(1, 0, hasher));
     }
 
-    /** If two tries agree in the first half, a proof from one holds for the other. */
+    /** If two tries agree in the first half, a proof from one verifies against the other. */
     @Property(tries = 250)
     void provesTheFirstHalfWhateverTheOtherHolds(
             @ForAll @Size(max = 40) List<@From("keys") Hash> keys,
             @ForAll @Size(max = 40) List<@From("keys") Hash> others,
-            @ForAll("keys") Hash asked) {
-        Trie<Pebble> trie = Pebble.trie(keys, hasher);
-        Trie<Pebble> elsewhere = trie;
+            @ForAll("keys") Hash queried) {
+        Trie<TestLeaf> trie = TestLeaf.trie(keys, hasher);
+        Trie<TestLeaf> elsewhere = trie;
         for (Hash other : others) {
-            elsewhere = other.bit(0) ? elsewhere.put(Pebble.of(other, 5, hasher)) : elsewhere;
+            elsewhere = other.bit(0) ? elsewhere.put(TestLeaf.of(other, 5, hasher)) : elsewhere;
         }
-        Proof proof = elsewhere.proveInSwarm(asked, hasher);
-        Pebble there = trie.get(asked);
+        Proof proof = elsewhere.proveInSwarm(queried, hasher);
+        TestLeaf there = trie.get(queried);
         Proof.Verdict truth = there == null ? new Absent() : new Present(there.content());
-        assertEquals(asked.bit(0) ? new Invalid() : truth, proof.verify(swarmRoot(trie), asked, hasher));
+        assertEquals(queried.bit(0) ? new Invalid() : truth, proof.verify(swarmRoot(trie), queried, hasher));
         assertTrue(proof.inSwarm() && proof.watermark() == 0);
     }
 
     @Property(tries = 250)
-    void neverShowsAnythingFalseOfAnyKey(
+    void neverProvesAFalseStatementAboutAnyKey(
             @ForAll @Size(max = 40) List<@From("keys") Hash> keys,
             @ForAll("keys") Hash proved,
-            @ForAll("keys") Hash asked) {
-        Trie<Pebble> trie = Pebble.trie(keys, hasher);
-        Pebble there = trie.get(asked);
-        Proof.Verdict verdict = trie.proveInSwarm(proved, hasher).verify(swarmRoot(trie), asked, hasher);
+            @ForAll("keys") Hash queried) {
+        Trie<TestLeaf> trie = TestLeaf.trie(keys, hasher);
+        TestLeaf there = trie.get(queried);
+        Proof.Verdict verdict = trie.proveInSwarm(proved, hasher).verify(swarmRoot(trie), queried, hasher);
         assertTrue(verdict instanceof Invalid
                 || verdict.equals(there == null ? new Absent() : new Present(there.content())));
     }
 
     @Property(tries = 15)
-    void noBitOfItCanBeChanged(@ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash any) {
-        Hash key = any.beginning(false);
-        Trie<Pebble> trie = Pebble.trie(keys, hasher);
+    void flippingAnyBitInvalidatesAProof(
+            @ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash any) {
+        Hash key = any.withFirstBit(false);
+        Trie<TestLeaf> trie = TestLeaf.trie(keys, hasher);
         Proof proof = trie.proveInSwarm(key, hasher);
         byte[] bytes = new byte[proof.encodedLength()];
         proof.encode(bytes, 0);
@@ -81,11 +82,12 @@ class SwarmProofProperties {
         }
     }
 
-    /** A proof for one kind of root never holds for the other kind. */
+    /** A proof for one kind of root never verifies against the other kind. */
     @Property(tries = 150)
-    void holdsForNoRootOfAWholeTrie(@ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash any) {
-        Hash key = any.beginning(false);
-        Trie<Pebble> trie = Pebble.trie(keys, hasher);
+    void swarmAndStateProofsAreNotInterchangeable(
+            @ForAll @Size(max = 40) List<@From("keys") Hash> keys, @ForAll("keys") Hash any) {
+        Hash key = any.withFirstBit(false);
+        Trie<TestLeaf> trie = TestLeaf.trie(keys, hasher);
         Hash root = hasher.root(trie.hash(hasher), 0);
         assertNotEquals(root, swarmRoot(trie));
         assertEquals(new Invalid(), trie.proveInSwarm(key, hasher).verify(root, key, hasher));

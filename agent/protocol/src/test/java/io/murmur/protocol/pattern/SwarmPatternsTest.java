@@ -9,114 +9,114 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each pattern is found when it is there, told once, and not found where agents act by themselves. */
+/** Checks that each pattern is detected and reported once, and that independent agents trigger none. */
 class SwarmPatternsTest {
     private static final int AGENTS = 100;
 
-    private final Crowd crowd = new Crowd(AGENTS, 1);
+    private final PatternRig rig = new PatternRig(AGENTS, 1);
 
     @Test
     void findsAgentsThatWriteTogether() {
-        crowd.pass(30_000, 10_000, "mood", agent -> "fine");
+        rig.pass(30_000, 10_000, "mood", agent -> "fine");
         for (int i = 0; i < 5; i++) {
             for (int agent = 0; agent < 20; agent++) {
-                crowd.says(agent, "job", agent + " ran " + i);
+                rig.write(agent, "job", agent + " ran " + i);
             }
-            crowd.pass(5_000, 10_000, "mood", agent -> "fine");
+            rig.pass(5_000, 10_000, "mood", agent -> "fine");
         }
-        assertEquals(List.of(PatternKind.LOCKSTEP), crowd.kinds());
+        assertEquals(List.of(PatternKind.LOCKSTEP), rig.kinds());
     }
 
     @Test
     void findsFailuresThatFollowEachOther() {
         for (int i = 0; i < 6; i++) {
-            crowd.die(i);
-            crowd.pass(5_000);
+            rig.die(i);
+            rig.pass(5_000);
         }
-        assertEquals(List.of(PatternKind.CASCADE), crowd.kinds());
+        assertEquals(List.of(PatternKind.CASCADE), rig.kinds());
     }
 
     @Test
     void aPowerCutAndARollingRestartAreNoCascade() {
         for (int i = 0; i < 30; i++) {
-            crowd.die(i);
-            crowd.pass(100);
+            rig.die(i);
+            rig.pass(100);
         }
-        crowd.pass(200_000);
+        rig.pass(200_000);
         for (int i = 30; i < AGENTS; i++) {
-            crowd.die(i);
-            crowd.pass(5_000);
-            crowd.comeBack(i);
+            rig.die(i);
+            rig.pass(5_000);
+            rig.comeBack(i);
         }
-        assertEquals(List.of(), crowd.kinds());
+        assertEquals(List.of(), rig.kinds());
     }
 
     @Test
     void findsThatAgentsCameToAgree() {
-        crowd.pass(60_000, 10_000, "plan", agent -> "plan " + crowd.random().nextInt(4));
+        rig.pass(60_000, 10_000, "plan", agent -> "plan " + rig.random().nextInt(4));
         for (int i = 0; i < AGENTS; i++) {
             int convinced = i;
-            crowd.pass(1_000, 10_000, "plan", agent -> "plan " + (agent <= convinced ? 0 : agent % 4));
+            rig.pass(1_000, 10_000, "plan", agent -> "plan " + (agent <= convinced ? 0 : agent % 4));
         }
-        crowd.pass(60_000, 10_000, "plan", agent -> "plan 0");
-        assertEquals(List.of(PatternKind.CONVERGENCE), crowd.kinds());
+        rig.pass(60_000, 10_000, "plan", agent -> "plan 0");
+        assertEquals(List.of(PatternKind.CONVERGENCE), rig.kinds());
     }
 
     @Test
-    void findsASplitAndSaysWhenItIsOver() {
-        crowd.pass(60_000, 5_000, "version", agent -> "1");
-        crowd.pass(300_000, 5_000, "version", agent -> agent % 2 == 0 ? "1" : "2");
-        assertEquals(List.of(PatternKind.SPLIT), crowd.kinds());
-        assertEquals("version", crowd.current().getFirst().subject());
+    void findsASplitAndReportsItsEnd() {
+        rig.pass(60_000, 5_000, "version", agent -> "1");
+        rig.pass(300_000, 5_000, "version", agent -> agent % 2 == 0 ? "1" : "2");
+        assertEquals(List.of(PatternKind.SPLIT), rig.kinds());
+        assertEquals("version", rig.current().getFirst().subject());
         for (int i = 0; i < AGENTS; i++) {
             int convinced = i;
-            crowd.pass(1_000, 5_000, "version", agent -> agent % 2 == 0 || agent <= convinced ? "1" : "2");
+            rig.pass(1_000, 5_000, "version", agent -> agent % 2 == 0 || agent <= convinced ? "1" : "2");
         }
-        crowd.pass(120_000);
+        rig.pass(120_000);
         assertEquals(
                 List.of(PatternKind.SPLIT),
-                crowd.ended().stream().map(Pattern::kind).toList());
-        assertEquals(List.of(), crowd.current());
+                rig.ended().stream().map(Pattern::kind).toList());
+        assertEquals(List.of(), rig.current());
     }
 
     @Test
     void findsAnAgentUnlikeTheOthers() {
         IntFunction<String> load =
-                agent -> String.valueOf(50 + 10 * crowd.random().nextGaussian() + (agent == 7 ? 900 : 0));
-        crowd.pass(60_000, 5_000, "load", load);
-        assertEquals(List.of(new Pattern(PatternKind.ANOMALY, "load", 1, Crowd.id(7))), crowd.began());
+                agent -> String.valueOf(50 + 10 * rig.random().nextGaussian() + (agent == 7 ? 900 : 0));
+        rig.pass(60_000, 5_000, "load", load);
+        assertEquals(List.of(new Pattern(PatternKind.ANOMALY, "load", 1, PatternRig.id(7))), rig.began());
     }
 
     @Test
     void findsAHerd() {
-        crowd.pass(60_000, 10_000, "server", agent -> "server " + crowd.random().nextInt(10));
-        crowd.pass(60_000, 3_000, "server", agent -> "server 4");
-        assertEquals(List.of(PatternKind.HERDING), crowd.kinds());
+        rig.pass(60_000, 10_000, "server", agent -> "server " + rig.random().nextInt(10));
+        rig.pass(60_000, 3_000, "server", agent -> "server 4");
+        assertEquals(List.of(PatternKind.HERDING), rig.kinds());
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 10, 1_000})
-    void raisesNoFalseAlarmAmongFewAgents(int opinions) {
-        staysCalm(opinions, 3);
+    void raisesNoFalseAlarmAmongFewAgents(int values) {
+        staysCalm(values, 3);
     }
 
     @Tag("campaign")
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 10, 1_000})
-    void raisesNoFalseAlarmInAHundredRuns(int opinions) {
-        staysCalm(opinions, 25);
+    void raisesNoFalseAlarmInAHundredRuns(int values) {
+        staysCalm(values, 25);
     }
 
-    /** Agents write and change their minds by themselves, and now and then one dies. Each run has more of them. */
-    private static void staysCalm(int opinions, int runs) {
+    /** Agents write random values independently, and occasionally one fails. Each run has more agents. */
+    private static void staysCalm(int values, int runs) {
         for (int seed = 0; seed < runs; seed++) {
-            Crowd calm = new Crowd(4 * (5 + seed), seed);
+            PatternRig calm = new PatternRig(4 * (5 + seed), seed);
             for (int i = 0; i < 5; i++) {
                 calm.pass(
                         60_000,
                         200 << i,
                         "topic",
-                        agent -> String.valueOf(calm.random().nextInt(opinions)));
+                        agent -> String.valueOf(calm.random().nextInt(values)));
                 calm.die(i);
             }
             assertEquals(List.of(), calm.began(), "seed " + seed);

@@ -4,7 +4,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Generates members with so few ids and incarnations that they clash often. */
+/** Generates members with so few ids and incarnations that they often conflict. */
 final class Claims {
     private Claims() {}
 

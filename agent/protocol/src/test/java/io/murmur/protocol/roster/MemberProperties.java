@@ -20,7 +20,7 @@ class MemberProperties {
     }
 
     @Property
-    void ofTwoClaimsOneWinsOrTheySayTheSame(@ForAll("claims") Member a, @ForAll("claims") Member b) {
+    void ofTwoDifferentClaimsExactlyOneWins(@ForAll("claims") Member a, @ForAll("claims") Member b) {
         boolean same = a.incarnation() == b.incarnation() && a.status() == b.status();
         assertEquals(!same, a.overrides(b) || b.overrides(a));
         assertFalse(a.overrides(b) && b.overrides(a));
@@ -33,7 +33,7 @@ class MemberProperties {
         }
     }
 
-    /** The table of SWIM §4.2, with leaving as the gravest claim. */
+    /** The precedence rules of SWIM §4.2, with left as the most severe status. */
     @Property
     void precedenceIsThatOfSwim(@ForAll("claims") Member claim, @ForAll("claims") Member held) {
         boolean later = claim.incarnation() > held.incarnation();
@@ -48,14 +48,14 @@ class MemberProperties {
     }
 
     @Example
-    void aRefutationBeatsEverythingSaidBefore() {
+    void aRefutationOverridesEveryEarlierClaim() {
         Member refuted = Claims.member(1, 4, Status.ALIVE);
         for (Status status : Status.values()) {
             assertTrue(refuted.overrides(Claims.member(1, 3, status)));
         }
     }
 
-    /** Incarnations have no highest one, so a liar cannot have the last word. */
+    /** Incarnations wrap around, so no forged claim is final. */
     @Property
     void thereIsARefutationOfEveryClaim(
             @ForAll @LongRange(min = 0) long incarnation,
@@ -69,7 +69,7 @@ class MemberProperties {
     }
 
     @Example
-    void refusesWhatNoDatagramCouldCarry() {
+    void rejectsFieldsThatCannotBeEncoded() {
         Address address = new Address(0, 0, 1);
         String longest = "n".repeat(Member.NAME_BYTES_MAX);
         assertEquals(longest, new Member(1, address, 0, Status.ALIVE, longest).name());

@@ -22,7 +22,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/** Checks that a roster is a sorted map from id to member, whatever its blocks look like. */
+/** Checks that a roster behaves as a sorted map from id to member, whatever its block structure. */
 class RosterProperties {
     private static final int IDS = 3_000;
 
@@ -58,7 +58,7 @@ class RosterProperties {
         assertModels(model, roster);
     }
 
-    /** A search guesses where an id is. A member may choose its id, so the guess may be as wrong as can be. */
+    /** The search interpolates. A member can choose its id, so the first guess may be arbitrarily wrong. */
     @Property(tries = 60)
     void findsIdsThatAreNotSpreadEvenly(@ForAll Random random) {
         long near = random.nextLong() << 1;
@@ -98,14 +98,14 @@ class RosterProperties {
             assertEquals(model.get(key), roster.find(key));
         }
         if (!model.isEmpty()) {
-            assertEquals(List.copyOf(model.values()), byPlace(roster));
+            assertEquals(List.copyOf(model.values()), bySlot(roster));
         }
     }
 
-    private static List<Member> byPlace(Roster roster) {
+    private static List<Member> bySlot(Roster roster) {
         List<Member> all = new ArrayList<>();
-        for (int place = 0; place < roster.places(); place++) {
-            Member member = roster.at(place);
+        for (int slot = 0; slot < roster.places(); slot++) {
+            Member member = roster.at(slot);
             if (member != null) {
                 all.add(member);
             }
@@ -115,7 +115,7 @@ class RosterProperties {
 
     @Property(tries = 100)
     void theOrderOfArrivalLeavesNoTrace(@ForAll("members") List<Member> members, @ForAll Random random) {
-        Roster whole = Roster.of(members);
+        Roster built = Roster.of(members);
         List<Member> shuffled = new ArrayList<>(members);
         Collections.shuffle(shuffled, random);
         Roster grown = Roster.empty();
@@ -123,58 +123,58 @@ class RosterProperties {
             grown = grown.with(member.with(member.incarnation() + 1, Status.DEAD))
                     .with(member);
         }
-        assertEquals(whole.digest(), grown.digest());
-        assertEquals(whole.sums(5), grown.sums(5));
+        assertEquals(built.digest(), grown.digest());
+        assertEquals(built.sums(5), grown.sums(5));
         List<Member> a = new ArrayList<>();
         List<Member> b = new ArrayList<>();
-        whole.forEach(a::add);
+        built.forEach(a::add);
         grown.forEach(b::add);
         assertEquals(a, b);
     }
 
-    /** Without this, a simulation in which agents share rosters would depend on which of them came first. */
+    /** Otherwise a simulation that shares rosters between agents would depend on which was created first. */
     @Property(tries = 100)
-    void rostersOfOneMarkHoldTheSameMembersInTheSamePlaces(@ForAll("members") List<Member> members) {
-        Roster whole = Roster.of(members);
+    void rostersWithTheSameMarkHaveTheSameMembersInTheSameSlots(@ForAll("members") List<Member> members) {
+        Roster built = Roster.of(members);
         Roster grown = Roster.empty();
         for (Member member : members) {
             grown = grown.with(member.with(member.incarnation() + 1, Status.DEAD))
                     .with(member);
         }
-        assertEquals(places(whole).equals(places(grown)), whole.mark() == grown.mark());
+        assertEquals(places(built).equals(places(grown)), built.mark() == grown.mark());
         for (Member member : members.subList(0, Math.min(20, members.size()))) {
             Member changed = member.with(member.status() == Status.DEAD ? Status.LEFT : Status.DEAD);
-            assertNotEquals(whole.mark(), whole.with(changed).mark());
-            assertEquals(whole.mark(), whole.with(changed).with(member).mark());
-            assertNotEquals(whole.mark(), whole.without(member.id()).mark());
+            assertNotEquals(built.mark(), built.with(changed).mark());
+            assertEquals(built.mark(), built.with(changed).with(member).mark());
+            assertNotEquals(built.mark(), built.without(member.id()).mark());
         }
     }
 
     private static List<Optional<Member>> places(Roster roster) {
         List<Optional<Member>> all = new ArrayList<>();
-        for (int place = 0; place < roster.places(); place++) {
-            all.add(Optional.ofNullable(roster.at(place)));
+        for (int slot = 0; slot < roster.places(); slot++) {
+            all.add(Optional.ofNullable(roster.at(slot)));
         }
         return all;
     }
 
     @Property(tries = 100)
     void digestsAreEqualExactlyForEqualLiveMembers(@ForAll("members") List<Member> members) {
-        Roster whole = Roster.of(members);
+        Roster built = Roster.of(members);
         Roster live = Roster.of(members.stream().filter(m -> m.status().live()).toList());
-        assertEquals(live.digest(), whole.digest());
+        assertEquals(live.digest(), built.digest());
         Roster suspected = Roster.of(members.stream()
                 .map(m -> m.status() == Status.ALIVE ? m.with(Status.SUSPECT) : m)
                 .toList());
-        assertEquals(whole.digest(), suspected.digest());
+        assertEquals(built.digest(), suspected.digest());
         for (Member member : members) {
             boolean counts = member.status().live();
-            assertEquals(!counts, whole.without(member.id()).digest() == whole.digest());
+            assertEquals(!counts, built.without(member.id()).digest() == built.digest());
             assertEquals(
                     !counts,
-                    whole.with(member.with(member.incarnation() + 1, member.status()))
+                    built.with(member.with(member.incarnation() + 1, member.status()))
                                     .digest()
-                            == whole.digest());
+                            == built.digest());
         }
     }
 
@@ -201,7 +201,7 @@ class RosterProperties {
     }
 
     @Example
-    void aMemberNobodyKnewOrThatDidNotChangeChangesNothing() {
+    void noOpUpdatesReturnTheSameRoster() {
         Roster roster = Roster.of(List.of(Claims.member(1, 0, Status.ALIVE)));
         assertSame(roster, roster.with(Claims.member(1, 0, Status.ALIVE)));
         assertSame(roster, roster.without(2));
@@ -212,9 +212,9 @@ class RosterProperties {
         assertNotEquals(roster.digest(), roster.with(twice).digest());
     }
 
-    /** Chi-square over 2,000 members with about 100 draws each; 3.09 standard deviations are one in a thousand. */
+    /** A chi-squared test over 2,000 members with about 100 draws each; 3.09 standard deviations is p = 0.001. */
     @Example
-    void drawsEveryMemberAlike() {
+    void drawsMembersUniformly() {
         Roster roster = Roster.empty();
         int count = 2_000;
         for (int i = 0; i < count; i++) {
@@ -237,7 +237,7 @@ class RosterProperties {
         assertEquals(count, chiSquare, 3.09 * Math.sqrt(2.0 * count));
     }
 
-    /** Without this, the survivors of a large swarm would hardly find each other. */
+    /** Otherwise the survivors of a large swarm would rarely find each other. */
     @Example
     void drawsWellAfterMostMembersWereForgotten() {
         List<Member> members = new ArrayList<>();
@@ -254,6 +254,6 @@ class RosterProperties {
             found += roster.draw(random.nextLong()) == null ? 0 : 1;
         }
         assertEquals(100, roster.size());
-        assertTrue(found > 2_500, found + " of 10,000 draws found somebody");
+        assertTrue(found > 2_500, found + " of 10,000 draws found a member");
     }
 }

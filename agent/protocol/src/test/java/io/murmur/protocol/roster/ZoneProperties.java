@@ -13,7 +13,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Checks that zones share exactly their common leading labels, and that all zones within one zone are neighbours. */
+/** Checks that zones share exactly their common leading labels, and that the subzones of a zone sort together. */
 class ZoneProperties {
     @Provide
     Arbitrary<List<String>> labels() {
@@ -25,7 +25,7 @@ class ZoneProperties {
     }
 
     @Property
-    void sharesTheLabelsThatBothBeginWith(@ForAll("labels") List<String> one, @ForAll("labels") List<String> other) {
+    void countsTheCommonLeadingLabels(@ForAll("labels") List<String> one, @ForAll("labels") List<String> other) {
         int common = 0;
         while (common < one.size() && common < other.size() && one.get(common).equals(other.get(common))) {
             common++;
@@ -35,8 +35,7 @@ class ZoneProperties {
     }
 
     @Property
-    void whatLiesBetweenTwoOfAZoneIsOfThatZone(
-            @ForAll("labels") List<String> outer, @ForAll("labels") List<String> any) {
+    void subzonesSortTogether(@ForAll("labels") List<String> outer, @ForAll("labels") List<String> any) {
         Zone within = zone(outer);
         Zone between = zone(any);
         boolean lies = between.compareTo(new Zone(within.label() + "/0")) >= 0
@@ -47,7 +46,7 @@ class ZoneProperties {
     }
 
     @Example
-    void refusesWhatAreNoLabels() {
+    void rejectsInvalidLabels() {
         for (String label : List.of("/", "a/", "/a", "a//b", "a\u0000", "a\nb", "\u00e9".repeat(33))) {
             assertFalse(Zone.isOne(label), label);
             assertThrows(IllegalArgumentException.class, () -> new Zone(label));

@@ -78,7 +78,7 @@ class EntryProperties {
     }
 
     @Property(tries = 300)
-    void theSealIsNoPartOfWhatIsSealed(@ForAll("sealedEntries") Entry entry) {
+    void theSealIsExcludedFromTheHashes(@ForAll("sealedEntries") Entry entry) {
         Entry bare = entry.sealed(new byte[0]);
         assertEquals(0, bare.sealLength());
         assertEquals(bare, entry);
@@ -87,7 +87,7 @@ class EntryProperties {
     }
 
     @Property(tries = 200)
-    void everyOtherBitIsCommittedTo(@ForAll("sealedEntries") Entry entry) {
+    void theContentHashCoversEveryBitExceptTheSeal(@ForAll("sealedEntries") Entry entry) {
         byte[] bytes = encoded(entry);
         for (int bit = 8; bit < 8 * (bytes.length - entry.sealLength()); bit++) {
             bytes[bit / 8] ^= (byte) (1 << (bit % 8));
@@ -101,18 +101,18 @@ class EntryProperties {
     }
 
     @Property(tries = 200)
-    void cannotBeCutOrProlonged(@ForAll("sealedEntries") Entry entry, @ForAll byte more) {
+    void anEntryCannotBeTruncatedOrExtended(@ForAll("sealedEntries") Entry entry, @ForAll byte more) {
         byte[] bytes = Arrays.copyOf(encoded(entry), entry.encodedLength() + 1);
         bytes[entry.encodedLength()] = more;
         assertInstanceOf(Malformed.class, decode(bytes, 0, bytes.length));
         for (int length = 0; length < entry.encodedLength(); length++) {
-            assertEquals(new Malformed(Flaw.LENGTH), decode(bytes, 0, length));
+            assertEquals(new Malformed(EntryError.LENGTH), decode(bytes, 0, length));
             assertEquals(-1, Entry.peekLength(bytes, 0, length));
         }
     }
 
     @Property(tries = 3000)
-    void anyBytesAreRefusedOrEncodeToThemselves(@ForAll @Size(max = 120) byte[] bytes, @ForAll boolean plausible) {
+    void anyBytesAreRejectedOrRoundTrip(@ForAll @Size(max = 120) byte[] bytes, @ForAll boolean plausible) {
         if (plausible && bytes.length >= EntryLayout.HEADER_BYTES + 2) {
             int rest = bytes.length - EntryLayout.HEADER_BYTES;
             int keyLength = Math.floorMod(bytes[19], rest);
@@ -129,7 +129,7 @@ class EntryProperties {
                 assertArrayEquals(bytes, encoded(entry));
                 assertFalse(entry.toString().isEmpty());
             }
-            case Malformed(Flaw flaw) -> assertNotNull(flaw);
+            case Malformed(EntryError error) -> assertNotNull(error);
         }
     }
 

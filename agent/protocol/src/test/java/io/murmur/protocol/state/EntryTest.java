@@ -41,41 +41,41 @@ class EntryTest {
     }
 
     @Test
-    void showsItsKeyAsTextOnlyIfItIs() {
+    void formatsOnlyPrintableKeysAsText() {
         assertEquals("grüße/1", text("grüße/1".getBytes(StandardCharsets.UTF_8)));
         assertEquals("0xff01", text(new byte[] {-1, 1}));
         assertEquals("0x610a", text(new byte[] {'a', '\n'}));
     }
 
     @Test
-    void namesWhatIsWrong() {
+    void reportsWhyAnEncodingIsMalformed() {
         byte[] good = HexFormat.of().parseHex("000123456789abcdef000000000000fedc080001000261" + "0102");
-        assertEquals(Flaw.LENGTH, flawWith(good, 0, 1));
-        assertEquals(Flaw.VERSION, flawWith(good, 1, 0x81));
-        assertEquals(Flaw.KIND, flawWith(good, 17, 3));
-        assertEquals(Flaw.KIND, flawWith(good, 17, 12));
-        assertEquals(Flaw.VALUE, flawWith(good, 17, 1));
-        assertEquals(Flaw.VALUE, flawWith(good, 17, 2));
+        assertEquals(EntryError.LENGTH, errorWith(good, 0, 1));
+        assertEquals(EntryError.VERSION, errorWith(good, 1, 0x81));
+        assertEquals(EntryError.KIND, errorWith(good, 17, 3));
+        assertEquals(EntryError.KIND, errorWith(good, 17, 12));
+        assertEquals(EntryError.VALUE, errorWith(good, 17, 1));
+        assertEquals(EntryError.VALUE, errorWith(good, 17, 2));
         byte[] keyless = good.clone();
         keyless[19] = 0;
-        assertEquals(Flaw.KEY, flawWith(keyless, 21, 3));
+        assertEquals(EntryError.KEY, errorWith(keyless, 21, 3));
         byte[] longer = Arrays.copyOf(good, good.length + Entry.SEAL_BYTES_MAX + 1);
-        assertEquals(Flaw.SEAL, flawWith(longer, 0, Entry.SEAL_BYTES_MAX + 1));
+        assertEquals(EntryError.SEAL, errorWith(longer, 0, Entry.SEAL_BYTES_MAX + 1));
         byte[] timeless = good.clone();
         Arrays.fill(timeless, 1, 9, (byte) 0);
-        assertEquals(Flaw.VERSION, flawWith(timeless, 9, 0));
+        assertEquals(EntryError.VERSION, errorWith(timeless, 9, 0));
     }
 
     @Test
-    void refusesALengthlessReference() {
+    void rejectsAReferenceWithoutAPositiveLength() {
         Entry entry = Entry.reference(ORIGIN, new byte[] {1}, Hash.ZERO, 1, hasher);
         byte[] bytes = HexFormat.of().parseHex(hex(entry));
-        assertEquals(Flaw.VALUE, flawWith(bytes, bytes.length - 1, 0));
-        assertEquals(Flaw.VALUE, flawWith(bytes, bytes.length - 8, 0x80));
+        assertEquals(EntryError.VALUE, errorWith(bytes, bytes.length - 1, 0));
+        assertEquals(EntryError.VALUE, errorWith(bytes, bytes.length - 8, 0x80));
     }
 
     @Test
-    void refusesToWriteWhatCouldNotBeRead() {
+    void rejectsFieldsThatCouldNotBeDecoded() {
         byte[] key = new byte[1];
         assertThrows(IllegalArgumentException.class, () -> Entry.tombstone(ORIGIN, new byte[0], hasher));
         assertThrows(IllegalArgumentException.class, () -> Entry.tombstone(ORIGIN, new byte[513], hasher));
@@ -86,11 +86,11 @@ class EntryTest {
         assertThrows(IllegalArgumentException.class, () -> new Origin(Version.NEVER, 1, Scope.AGENT));
     }
 
-    private Flaw flawWith(byte[] good, int at, int value) {
+    private EntryError errorWith(byte[] good, int at, int value) {
         byte[] bytes = good.clone();
         bytes[at] = (byte) value;
         return switch (Entry.decode(bytes, 0, bytes.length, hasher, Limits.DEFAULT)) {
-            case Entry.Decoding.Malformed(Flaw flaw) -> flaw;
+            case Entry.Decoding.Malformed(EntryError error) -> error;
             case Entry.Decoding.Decoded(Entry entry) -> throw new AssertionError("decoded " + entry);
         };
     }

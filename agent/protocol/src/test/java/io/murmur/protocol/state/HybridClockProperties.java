@@ -18,32 +18,32 @@ class HybridClockProperties {
     private static final long DRIFT_MILLIS_MAX = 50;
     private static final long MILLI = 1_000_000;
 
-    /** Some time passes, and then a stamp arrives or is given. */
-    record Moment(long elapsedNanos, long aheadMillis, int counter, boolean arrival) {}
+    /** Some time passes, and then a timestamp is received or issued. */
+    record Step(long elapsedNanos, long aheadMillis, int counter, boolean arrival) {}
 
     @Provide
-    Arbitrary<List<Moment>> moments() {
+    Arbitrary<List<Step>> steps() {
         return Combinators.combine(
                         Arbitraries.longs().between(0, 20 * MILLI),
                         Arbitraries.longs().between(-100, 100),
                         Arbitraries.of(0, 1, 65_534, 65_535),
                         Arbitraries.of(true, false))
-                .as(Moment::new)
+                .as(Step::new)
                 .list()
                 .ofMaxSize(40);
     }
 
     @Property
-    void everyStampExceedsAllBeforeAndStaysNearPhysicalTime(@ForAll("moments") List<Moment> moments) {
+    void everyStampExceedsAllBeforeAndStaysNearPhysicalTime(@ForAll("steps") List<Step> steps) {
         HybridClock clock = new HybridClock(Version.NEVER, DRIFT_MILLIS_MAX);
         long now = 1_000 * MILLI;
         long seen = Version.NEVER;
-        for (Moment moment : moments) {
-            now += moment.elapsedNanos;
-            if (moment.arrival) {
-                long stamp = Version.of(now / MILLI + moment.aheadMillis, moment.counter);
-                boolean honest = moment.aheadMillis <= DRIFT_MILLIS_MAX;
-                assertEquals(honest, clock.believes(stamp, now));
+        for (Step step : steps) {
+            now += step.elapsedNanos;
+            if (step.arrival) {
+                long stamp = Version.of(now / MILLI + step.aheadMillis, step.counter);
+                boolean honest = step.aheadMillis <= DRIFT_MILLIS_MAX;
+                assertEquals(honest, clock.accepts(stamp, now));
                 assertEquals(
                         honest ? HybridClock.Verdict.WITNESSED : HybridClock.Verdict.TOO_FAR_AHEAD,
                         clock.witness(stamp, now));
@@ -68,7 +68,7 @@ class HybridClockProperties {
     }
 
     @Example
-    void continuesAfterAnEarlierLifeAndWhenTimeStepsBack() {
+    void staysMonotonicAcrossRestartsAndBackwardSteps() {
         HybridClock clock = new HybridClock(Version.of(100, 3), 0);
         assertEquals(Version.of(100, 4), clock.tick(50 * MILLI));
         assertEquals(Version.of(200, 0), clock.tick(200 * MILLI));
@@ -76,7 +76,7 @@ class HybridClockProperties {
     }
 
     @Example
-    void believesNoStampThatIsNone() {
+    void rejectsInvalidTimestamps() {
         HybridClock clock = new HybridClock(Version.NEVER, 0);
         assertEquals(HybridClock.Verdict.TOO_FAR_AHEAD, clock.witness(-1, MILLI));
         assertEquals(HybridClock.Verdict.TOO_FAR_AHEAD, clock.witness(Long.MAX_VALUE, MILLI));

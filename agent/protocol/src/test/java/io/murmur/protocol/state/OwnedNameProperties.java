@@ -28,7 +28,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
 
-/** Checks keys that name their only writers. */
+/** Checks keys that restrict their writers. */
 class OwnedNameProperties {
     private final Hasher hasher = new Hasher();
 
@@ -58,13 +58,13 @@ class OwnedNameProperties {
         assertNotNull(read);
         assertEquals(List.copyOf(new TreeSet<>(writers)), read.writers());
         assertArrayEquals(name, read.name());
-        byte[] begins = OwnedName.of(writers, new byte[0]).key();
-        assertTrue(Arrays.equals(begins, 0, begins.length, key, 0, begins.length));
+        byte[] prefix = OwnedName.of(writers, new byte[0]).key();
+        assertTrue(Arrays.equals(prefix, 0, prefix.length, key, 0, prefix.length));
     }
 
-    /** A changed key may be an ordinary one, or that of others. It is never a second encoding. */
+    /** A mutated key may be an ordinary key or belong to other writers, but is never a second encoding of the same. */
     @Property(tries = 3000)
-    void noOtherBytesAreTheSameNameWithTheSameWriters(
+    void theEncodingIsCanonical(
             @ForAll("lists") Set<Writer> writers, @ForAll @Size(min = 1, max = 4) byte[] name, @ForAll Random random) {
         byte[] key = OwnedName.of(writers, name).key();
         key[random.nextInt(key.length)] ^= (byte) (1 << random.nextInt(8));
@@ -88,7 +88,7 @@ class OwnedNameProperties {
     }
 
     @Property
-    void anybodyMayWriteAKeyThatNamesNobody(@ForAll @Size(min = 1, max = 80) byte[] key, @ForAll long agent) {
+    void anyAgentMayWriteAnUnownedKey(@ForAll @Size(min = 1, max = 80) byte[] key, @ForAll long agent) {
         key[0] |= 1;
         assertNull(OwnedName.read(key));
         assertTrue(
@@ -106,15 +106,15 @@ class OwnedNameProperties {
     }
 
     @Example
-    void namesOfTheAgentsOwnAreRecognised() {
+    void recognisesReservedNames() {
         assertTrue(OwnedName.of(writers(1), Samples.bytes("murmur/voter")).isReserved());
         assertTrue(OwnedName.of(writers(2), Samples.bytes("murmur/")).isReserved());
         assertFalse(OwnedName.of(writers(1), Samples.bytes("murmur")).isReserved());
     }
 
-    /** The bytes of a release never change. */
+    /** This encoding is released and must not change. */
     @Example
-    void keysAreEncodedAsTheManualSays() {
+    void keysHaveTheDocumentedEncoding() {
         Writer ada = Writer.parse("00112233445566778899aabbccddeeff");
         Writer ben = Writer.parse("ff112233445566778899AABBCCDDEEFF");
         assertEquals("00112233445566778899aabbccddeeff", ada.hex());

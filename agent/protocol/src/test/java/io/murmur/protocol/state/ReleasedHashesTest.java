@@ -10,9 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that entries and states have the same hashes in every release, since agents of two releases must agree. The
- * values are the example of {@code docs/internals/protocol/entries.md}, which a program written from that page alone computes
- * too.
+ * Checks that entries and states hash the same in every release, because mixed swarms must converge. The values are the
+ * example in {@code docs/internals/protocol/entries.md}, and can be reproduced from that page alone.
  */
 class ReleasedHashesTest {
     private static final String ENTRY = "0001a28672cc010003112233445566778808000200026b317631";
@@ -36,7 +35,7 @@ class ReleasedHashesTest {
     }
 
     @Test
-    void anEntryHashesAsItDid() {
+    void anEntryHasItsReleasedHashes() {
         Entry entry = swarmEntry();
         byte[] bytes = new byte[entry.encodedLength()];
         entry.encode(bytes, 0);
@@ -47,7 +46,7 @@ class ReleasedHashesTest {
     }
 
     @Test
-    void aStateHashesAsItDid() {
+    void aStateHasItsReleasedRoots() {
         Entry groupEntry = entry(1_797_552_000_000L, Scope.GROUP, "k0", "v0");
         State state = State.empty(Limits.DEFAULT).apply(List.of(groupEntry, swarmEntry()));
         assertEquals(

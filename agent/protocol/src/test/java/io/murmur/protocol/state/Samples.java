@@ -11,7 +11,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 
-/** Generates entries and states with so few keys, owners and versions that every kind of clash happens often. */
+/** Generates entries and states with so few keys, owners and versions that every kind of conflict is common. */
 final class Samples {
 
     static final int VERSION_MAX = 12;
@@ -40,7 +40,7 @@ final class Samples {
                         entry(new Origin(version, owner, scope), key, value, hasher));
     }
 
-    /** Returns all places at which these entries may be. */
+    /** Returns every trie position that these entries can have. */
     static List<Hash> places(Hasher hasher) {
         return Stream.of(Scope.GROUP, Scope.SWARM)
                 .flatMap(scope -> KEYS.stream().map(key -> scope.place(bytes(key), hasher)))
@@ -51,7 +51,7 @@ final class Samples {
         return entry(new Origin(version, owner, Scope.GROUP), key, value, hasher);
     }
 
-    /** Makes an entry. Value 0 is a tombstone, 3 a reference. */
+    /** Creates an entry. Value 0 is a tombstone, 3 a reference. */
     private static Entry entry(Origin origin, String key, int value, Hasher hasher) {
         return switch (value) {
             case 0 -> Entry.tombstone(origin, bytes(key), hasher);
@@ -85,7 +85,7 @@ final class Samples {
         return steps(hasher).map(steps -> history(steps, hasher).getLast());
     }
 
-    /** Returns the states that some steps lead through, beginning with the empty one. */
+    /** Returns the state after each step, starting with the empty one. */
     static List<State> history(List<Step> steps, Hasher hasher) {
         List<State> states = new ArrayList<>();
         State state = State.empty(Limits.DEFAULT);

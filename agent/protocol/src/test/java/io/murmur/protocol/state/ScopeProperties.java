@@ -17,7 +17,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.AlphaChars;
 import net.jqwik.api.constraints.StringLength;
 
-/** Checks that entries of the swarm and of a group are independent in one state. */
+/** Checks that swarm-scoped and group-scoped entries are independent within one state. */
 class ScopeProperties {
     private final Hasher hasher = new Hasher();
     private final State empty = State.empty(Limits.DEFAULT);
@@ -38,13 +38,13 @@ class ScopeProperties {
         return entries;
     }
 
-    /** Returns a state with the swarm's entries of one and the group's entries of another. */
+    /** Returns a state with the swarm-scoped entries of one and the group-scoped entries of another. */
     private State mixed(State swarms, State groups) {
         return empty.apply(of(Scope.SWARM, swarms)).apply(of(Scope.GROUP, groups));
     }
 
     @Property
-    void aStateIsItsPartsAndEachEntryIsInItsOwn(@ForAll("states") State state) {
+    void theScopesPartitionTheState(@ForAll("states") State state) {
         List<Entry> parts = new ArrayList<>(of(Scope.SWARM, state));
         parts.addAll(of(Scope.GROUP, state));
         assertEquals(Samples.entriesOf(state), parts);
@@ -64,7 +64,7 @@ class ScopeProperties {
         assertNotEquals(a.root(Scope.SWARM, hasher), a.root(hasher));
     }
 
-    /** The root is asked for before or after the state's own, which drops the trie. */
+    /** The swarm root is computed either before or after the full root, which releases the trie. */
     @Property
     void theSwarmRootIsThatOfTheFirstHalf(@ForAll("states") State state, @ForAll boolean wholeFirst) {
         State fresh = mixed(state, state);
@@ -83,7 +83,7 @@ class ScopeProperties {
         assertEquals(swarms, both.get(Scope.SWARM, Samples.bytes(key), hasher));
         assertEquals(groups, both.get(Scope.GROUP, Samples.bytes(key), hasher));
         assertEquals(both, state.apply(List.of(groups, swarms)));
-        assertEquals(swarms.key().beginning(true), groups.key());
+        assertEquals(swarms.key().withFirstBit(true), groups.key());
     }
 
     @Property
@@ -94,29 +94,27 @@ class ScopeProperties {
         assertEquals(of(Scope.GROUP, left), of(Scope.GROUP, left.join(mixed(b, empty))));
     }
 
-    /**
-     * An agent that held the swarm's entries of an earlier state is sent just what it lacks, and nothing of the group.
-     */
+    /** A peer with the swarm root of an earlier state gets exactly the missing swarm-scoped entries. */
     @Property
     void theStepsSinceASwarmRootLeadToTheSwarmPart(@ForAll("steps") List<Step> steps) {
         List<State> history = Samples.history(steps, hasher);
         State last = history.getLast();
         for (State before : history) {
-            List<Entry> news = last.since(before.root(Scope.SWARM, hasher), Scope.SWARM, hasher);
-            if (news != null) {
-                assertTrue(news.stream().allMatch(entry -> entry.scope() == Scope.SWARM));
-                State elsewhere = before.carried(Scope.SWARM).apply(news);
+            List<Entry> delta = last.since(before.root(Scope.SWARM, hasher), Scope.SWARM, hasher);
+            if (delta != null) {
+                assertTrue(delta.stream().allMatch(entry -> entry.scope() == Scope.SWARM));
+                State elsewhere = before.carried(Scope.SWARM).apply(delta);
                 assertEquals(last.root(Scope.SWARM, hasher), elsewhere.root(Scope.SWARM, hasher));
             }
         }
     }
 
     @Property
-    void whatIsCarriedToAnotherGroupReachesItAndClaimsNoWatermark(@ForAll("states") State state) {
-        State abroad = state.carried(Scope.SWARM);
-        assertEquals(of(Scope.SWARM, state), Samples.entriesOf(abroad));
-        assertEquals(Version.NEVER, abroad.watermark());
-        assertEquals(state.root(Scope.SWARM, hasher), abroad.root(Scope.SWARM, hasher));
+    void onlySwarmEntriesAndNoWatermarkAreCarriedToAnotherGroup(@ForAll("states") State state) {
+        State carried = state.carried(Scope.SWARM);
+        assertEquals(of(Scope.SWARM, state), Samples.entriesOf(carried));
+        assertEquals(Version.NEVER, carried.watermark());
+        assertEquals(state.root(Scope.SWARM, hasher), carried.root(Scope.SWARM, hasher));
         assertEquals(Samples.entriesOf(state), Samples.entriesOf(state.carried(Scope.GROUP)));
         assertEquals(Version.NEVER, state.carried(Scope.GROUP).watermark());
     }
@@ -124,11 +122,11 @@ class ScopeProperties {
     @Property
     void anyGroupProvesTheSwarmsKeysToAnother(@ForAll("states") State a, @ForAll("states") State b) {
         State elsewhere = mixed(a, b);
-        for (Hash place : Samples.places(hasher)) {
-            Proof proof = elsewhere.prove(place, Scope.SWARM, hasher);
-            Proof.Verdict verdict = proof.verify(a.root(Scope.SWARM, hasher), place, hasher);
-            Entry held = a.get(place);
-            if (place.bit(0)) {
+        for (Hash position : Samples.places(hasher)) {
+            Proof proof = elsewhere.prove(position, Scope.SWARM, hasher);
+            Proof.Verdict verdict = proof.verify(a.root(Scope.SWARM, hasher), position, hasher);
+            Entry held = a.get(position);
+            if (position.bit(0)) {
                 assertEquals(new Proof.Verdict.Invalid(), verdict);
             } else {
                 assertEquals(

@@ -61,7 +61,7 @@ class StateProperties {
 
     /** Follows the definition entry by entry. */
     @Property
-    void joinIsWhatItSaysItIs(@ForAll("states") State a, @ForAll("states") State b) {
+    void joinMatchesItsDefinition(@ForAll("states") State a, @ForAll("states") State b) {
         State high = b.watermark() > a.watermark() ? b : a;
         State low = b.watermark() > a.watermark() ? a : b;
         State both = a.join(b);
@@ -128,7 +128,7 @@ class StateProperties {
         }
     }
 
-    /** Two agents that meet only judge, apply, discard and adopt. That must have the same result as a join. */
+    /** Agents only judge, apply, discard and adopt. The result must equal the join. */
     @Property
     void exchangingEntriesIsJoining(@ForAll("states") State a, @ForAll("states") State b) {
         State joined = a.join(b);
@@ -152,18 +152,18 @@ class StateProperties {
     }
 
     @Property
-    void whatWasNewSinceARootLeadsFromThereToHere(@ForAll("steps") List<Step> steps) {
+    void theDeltaSinceARootLeadsToTheCurrentState(@ForAll("steps") List<Step> steps) {
         List<State> history = Samples.history(steps, hasher);
         State last = history.getLast();
         boolean remembered = true;
         for (State state : history.reversed()) {
             remembered &= state.watermark() == last.watermark();
-            List<Entry> news = last.since(state.root(hasher), Scope.GROUP, hasher);
-            assertEquals(remembered, news != null);
-            if (news != null) {
-                assertEquals(last, state.apply(news, last.watermark()));
-                news.forEach(entry -> assertFalse(entry.equals(state.get(entry.key()))));
-                news.forEach(entry -> assertSame(entry, last.get(entry.key())));
+            List<Entry> delta = last.since(state.root(hasher), Scope.GROUP, hasher);
+            assertEquals(remembered, delta != null);
+            if (delta != null) {
+                assertEquals(last, state.apply(delta, last.watermark()));
+                delta.forEach(entry -> assertFalse(entry.equals(state.get(entry.key()))));
+                delta.forEach(entry -> assertSame(entry, last.get(entry.key())));
             }
         }
     }
@@ -190,7 +190,7 @@ class StateProperties {
                 assertSame(state, after);
                 assertTrue(entry.version() <= state.watermark());
             }
-            case TOO_LARGE, FULL -> throw new AssertionError("these states have room");
+            case TOO_LARGE, FULL -> throw new AssertionError("these states are within their limits");
         }
     }
 

@@ -34,13 +34,13 @@ class StateTest {
     @Test
     void hashesItsRootOnceAndOnlyWhatChanged() {
         State state = empty.apply(List.of(put(1, "a", hasher), put(1, "b", hasher)));
-        Entry news = put(2, "a", hasher);
+        Entry update = put(2, "a", hasher);
         long before = hasher.count();
-        State after = state.apply(List.of(news));
+        State after = state.apply(List.of(update));
         long applying = hasher.count() - before;
         assertEquals(after.root(), after.root());
         assertNotEquals(state.root(), after.root());
-        assertSame(after, after.apply(List.of(news)));
+        assertSame(after, after.apply(List.of(update)));
         assertSame(after, after.join(after));
         assertEquals(applying, hasher.count() - before);
     }
@@ -71,7 +71,7 @@ class StateTest {
     }
 
     @Test
-    void believesAnOldEntryFromAStateThatIsNoFurtherBehind() {
+    void acceptsAnOldEntryFromAPeerWithAtLeastTheSameWatermark() {
         State state = empty.collect(5);
         Entry old = put(3, "a", hasher);
         assertEquals(Verdict.BEHIND_WATERMARK, state.judge(old, 4));
@@ -82,7 +82,7 @@ class StateTest {
     }
 
     @Test
-    void looksOnlyAtTheBestOfSeveralEntriesForOneKey() {
+    void considersOnlyTheWinnerOfSeveralEntriesForOneKey() {
         Entry older = put(2, "a", hasher);
         Entry newer = put(3, "a", hasher);
         State state = empty.apply(List.of(newer));
@@ -102,7 +102,7 @@ class StateTest {
     }
 
     @Test
-    void isFullAtItsLimitsButTakesWhatNeedsNoRoom() {
+    void aFullStateAcceptsOnlyEntriesThatDoNotGrowIt() {
         Limits limits = new Limits(8, 4, 2, 100);
         State state = State.empty(limits).apply(List.of(put(1, "a", hasher), put(1, "b", hasher)));
         assertEquals(2, state.size());
@@ -117,10 +117,10 @@ class StateTest {
     }
 
     @Test
-    void isFullWhereItsMemoryIsHoweverShortItsEntriesAre() {
-        long room = Limits.memoryBytes(2, 50);
-        State state =
-                State.empty(new Limits(8, 4, 9, 1_000, room)).apply(List.of(put(1, "a", hasher), put(1, "b", hasher)));
+    void enforcesTheMemoryLimitEvenForShortEntries() {
+        long memory = Limits.memoryBytes(2, 50);
+        State state = State.empty(new Limits(8, 4, 9, 1_000, memory))
+                .apply(List.of(put(1, "a", hasher), put(1, "b", hasher)));
         assertEquals(2, state.size());
         assertEquals(Verdict.FULL, state.judge(put(9, "c", hasher)));
         assertEquals(Verdict.FRESH, state.judge(put(9, "a", hasher)));
@@ -134,7 +134,7 @@ class StateTest {
     }
 
     @Test
-    void refusesWhatIsLongerThanItsLimits() {
+    void rejectsKeysAndValuesAboveItsLimits() {
         State state = State.empty(new Limits(2, 1, 9, 1000));
         assertEquals(Verdict.TOO_LARGE, state.judge(put(1, "abc", hasher)));
         assertEquals(Verdict.TOO_LARGE, state.judge(Samples.entry(1, 0, "a", 2, hasher)));
@@ -144,7 +144,7 @@ class StateTest {
     }
 
     @Test
-    void provesAnEntryAndItsAbsenceToAStranger() {
+    void provesInclusionAndAbsenceAgainstItsRoot() {
         Entry entry = put(1, "a", hasher);
         State state = empty.apply(List.of(entry, put(9, "b", hasher))).collect(5);
         assertEquals(
@@ -158,7 +158,7 @@ class StateTest {
     }
 
     @Test
-    void remembersABoundedPast() {
+    void theLineageIsBoundedInStepsAndEntries() {
         List<State> history = new ArrayList<>(List.of(empty));
         for (int i = 1; i <= Lineage.STEPS_MAX + 1; i++) {
             history.add(history.getLast().apply(List.of(put(i, "key" + i, hasher))));
@@ -178,7 +178,7 @@ class StateTest {
     }
 
     @Test
-    void forgetsStepsTooLongToKeep() {
+    void theLineageIsBoundedInBytes() {
         byte[] value = new byte[Limits.VALUE_BYTES_CEILING];
         List<Entry> large = new ArrayList<>();
         for (int i = 0; i < 16; i++) {

@@ -11,14 +11,14 @@ import io.murmur.protocol.wire.Message;
 import java.util.List;
 
 /**
- * A datagram made by hand.
+ * A datagram built by a test.
  *
- * @param sender the id in the header, which may be false
+ * @param sender the id in the header, which may be forged
  * @param group the sender's group
- * @param reach what the sender compares
+ * @param reach the scope that the sender compares
  * @param roster the digest of the sender's roster
- * @param watermark the watermark of the sender's state
- * @param root the root of the sender's state
+ * @param watermark the sender's watermark
+ * @param root the sender's root
  */
 public record Datagram(
         long sender, long group, Scope reach, long roster, long watermark, Hash root, List<Message> messages) {
@@ -54,7 +54,7 @@ public record Datagram(
         return Bytes.copyOf(writer.bytes(), writer.offset(), writer.length());
     }
 
-    /** Reads a well-formed datagram back. */
+    /** Decodes a well-formed datagram. */
     public static Datagram decoded(Bytes bytes) {
         DatagramReader reader = new DatagramReader(Tools.decoder(new Hasher()));
         Malformed malformed = reader.read(bytes.toArray(), 0, bytes.length());

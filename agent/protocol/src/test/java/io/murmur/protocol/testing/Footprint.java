@@ -11,7 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Estimates how many bytes are reachable from an object, without what its host lends it. */
+/** Estimates the retained size of an object, excluding what its host lends it. */
 public final class Footprint {
     private static final int HEADER = 8;
     private static final int WORD = 8;

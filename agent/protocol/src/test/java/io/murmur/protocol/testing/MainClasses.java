@@ -3,7 +3,9 @@ package io.murmur.protocol.testing;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 
-/** Leaves out test classes. ArchUnit's own option knows only Maven's default folder, and the quick build has another. */
+/**
+ * Excludes test classes. ArchUnit's own option knows only Maven's default directory, and the quick build uses another.
+ */
 public final class MainClasses implements ImportOption {
     @Override
     public boolean includes(Location location) {

@@ -1,11 +1,13 @@
 package io.murmur.protocol.testing;
 
 import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.wire.DatagramLayout;
 import java.util.Arrays;
 import java.util.List;
 
-/** Makes hostile or broken datagrams from good ones. The same seed makes the same ones. */
+/** A deterministic mutation fuzzer for datagrams. */
 public final class Mutations {
+    private static final int HEADER = DatagramLayout.HEADER_BYTES;
     private static final long[] EXTREMES = {
         0, 1, -1, 0x7F, 0x80, 0xFF, 0x7FFF, 0x8000, 0xFFFF, 0x7FFF_FFFF, 0x8000_0000L, Long.MAX_VALUE, Long.MIN_VALUE
     };
@@ -13,7 +15,7 @@ public final class Mutations {
     private final SeededRandom random;
     private final List<byte[]> good;
 
-    /** @param good the datagrams to begin with; each longer than a header */
+    /** @param good the seed corpus; each datagram longer than a header */
     public Mutations(long seed, List<byte[]> good) {
         this.random = new SeededRandom(seed);
         this.good = good;
@@ -37,7 +39,7 @@ public final class Mutations {
         return good.get(random.nextInt(good.size())).clone();
     }
 
-    /** Returns random bytes, of any length up to an MTU and a little more. */
+    /** Returns random bytes, up to a little more than the MTU. */
     private byte[] noise() {
         byte[] bytes = new byte[random.nextInt(random.nextInt(4) == 0 ? 1_500 : 80)];
         fill(bytes, 0);
@@ -45,10 +47,10 @@ public final class Mutations {
     }
 
     private byte[] behindGoodHeader() {
-        byte[] bytes = Arrays.copyOf(one(), 58 + random.nextInt(200));
-        fill(bytes, 58);
-        if (bytes.length > 58) {
-            bytes[58] = (byte) random.nextInt(25);
+        byte[] bytes = Arrays.copyOf(one(), HEADER + random.nextInt(200));
+        fill(bytes, HEADER);
+        if (bytes.length > HEADER) {
+            bytes[HEADER] = (byte) random.nextInt(25);
         }
         return bytes;
     }
@@ -74,14 +76,14 @@ public final class Mutations {
     private byte[] spliced() {
         byte[] head = one();
         byte[] tail = one();
-        int cut = 58 + random.nextInt(head.length - 57);
+        int cut = HEADER + random.nextInt(head.length - HEADER + 1);
         int from = random.nextInt(tail.length);
         byte[] both = Arrays.copyOf(head, cut + tail.length - from);
         System.arraycopy(tail, from, both, cut, tail.length - from);
         return both;
     }
 
-    /** Replaces a number somewhere by an extreme one. It may be a length, a count, an offset or a total. */
+    /** Overwrites a random offset with an extreme number, which may hit a length, count, offset or total. */
     private byte[] announced(byte[] bytes) {
         long value = EXTREMES[random.nextInt(EXTREMES.length)];
         int width = 1 << random.nextInt(4);

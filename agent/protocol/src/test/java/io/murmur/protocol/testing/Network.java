@@ -3,7 +3,7 @@ package io.murmur.protocol.testing;
 import io.murmur.protocol.host.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
-/** The network of a small swarm. It decides how long datagrams take, and which of them are lost. */
+/** The simulated network of a small swarm, with latency, loss, duplication and partitions. */
 public final class Network {
     private static final long MICRO = 1_000;
 
@@ -15,13 +15,13 @@ public final class Network {
     private @Nullable Link open;
     private @Nullable Lossy lossy;
 
-    /** Tells whether datagrams from one agent reach another. */
+    /** Decides whether datagrams from one agent reach another. */
     @FunctionalInterface
     public interface Link {
         boolean carries(int from, int to);
     }
 
-    /** Tells which share of the datagrams from one agent to another is lost. */
+    /** Gives the loss rate from one agent to another. */
     @FunctionalInterface
     public interface Lossy {
         double loss(int from, int to);
@@ -37,31 +37,31 @@ public final class Network {
         return this;
     }
 
-    /** Loses this share of all datagrams. */
+    /** Drops this fraction of all datagrams. */
     public Network loss(double share) {
         loss = share;
         return this;
     }
 
-    /** Carries this share of all datagrams twice. */
+    /** Duplicates this fraction of all datagrams. */
     public Network duplication(double share) {
         duplication = share;
         return this;
     }
 
-    /** Loses this share of the datagrams of each link, beside what is lost everywhere. */
+    /** Sets a loss rate per link. The higher of this and the global rate applies. */
     public Network lossy(Lossy shares) {
         lossy = shares;
         return this;
     }
 
-    /** Cuts all links but these. */
+    /** Cuts all links except these. */
     public Network only(Link links) {
         open = links;
         return this;
     }
 
-    /** Repairs all links. */
+    /** Removes all partitions, loss and duplication. */
     public Network whole() {
         open = null;
         lossy = null;
@@ -70,16 +70,16 @@ public final class Network {
         return this;
     }
 
-    /** Returns whether a datagram is carried twice. Each copy can be lost or late on its own. */
+    /** Returns whether to duplicate a datagram. Each copy is lost or delayed independently. */
     boolean duplicates() {
         return duplication > 0 && random.nextDouble() < duplication;
     }
 
-    /** Returns how long a datagram takes, or a negative number if it is lost. */
+    /** Returns a datagram's latency, or a negative number if it is lost. */
     long latency(int from, int to) {
-        double chance = random.nextDouble();
+        double draw = random.nextDouble();
         double share = random.nextDouble();
-        boolean lost = chance < loss || (lossy != null && chance < lossy.loss(from, to));
+        boolean lost = draw < loss || (lossy != null && draw < lossy.loss(from, to));
         if (lost || (open != null && !open.carries(from, to))) {
             return -1;
         }

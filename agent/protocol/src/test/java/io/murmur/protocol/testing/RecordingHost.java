@@ -17,9 +17,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host that only records, and keeps the contents that its agent fetched. It lends one writer again and again, as real
- * hosts do. It also checks the agent: every datagram sent must be well formed and the one last lent. A datagram that
- * was begun must be sent, unless the agent reports that it was throttled. No delay may be negative.
+ * A host that records all effects and stores fetched values. Like real hosts, it reuses one writer. It also checks the
+ * agent: every datagram sent must be well formed and be the one last lent; a non-empty datagram must be sent unless the
+ * agent reports throttling; and no delay may be negative.
  */
 public final class RecordingHost implements Host {
     private final DatagramWriter writer = new DatagramWriter();
@@ -31,14 +31,14 @@ public final class RecordingHost implements Host {
     private final Map<Hash, Bytes> contents = new HashMap<>();
     private boolean lent;
 
-    /** A datagram on its way. */
+    /** A datagram that the agent sent. */
     public record Sent(Address to, Bytes bytes) {
         public List<Message> messages() {
             return Datagram.decoded(bytes).messages();
         }
     }
 
-    /** A timer that the agent asked for. */
+    /** A timer that the agent scheduled. */
     public record Alarm(long delayNanos, long token) {}
 
     public RecordingHost() {
@@ -52,7 +52,7 @@ public final class RecordingHost implements Host {
     @Override
     public DatagramWriter lend(Address to) {
         if (lent && writer.filled()) {
-            throw new AssertionError("a datagram that was begun is forgotten");
+            throw new AssertionError("a non-empty datagram was never sent");
         }
         writer.lend(buffer, 0, buffer.length);
         lent = true;
@@ -67,7 +67,7 @@ public final class RecordingHost implements Host {
         lent = false;
         Malformed malformed = reader.read(buffer, 0, writer.length());
         if (malformed != null) {
-            throw new AssertionError("an agent sends what no agent can read: " + malformed);
+            throw new AssertionError("the agent sent a malformed datagram: " + malformed);
         }
         sent.add(new Sent(to, Bytes.copyOf(buffer, 0, writer.length())));
     }
@@ -75,7 +75,7 @@ public final class RecordingHost implements Host {
     @Override
     public void schedule(long delayNanos, long token) {
         if (delayNanos < 0) {
-            throw new AssertionError("a delay of " + delayNanos + " ns");
+            throw new AssertionError("negative delay: " + delayNanos + " ns");
         }
         alarms.add(new Alarm(delayNanos, token));
     }
@@ -91,13 +91,13 @@ public final class RecordingHost implements Host {
             lent = false;
         }
         if (event instanceof Event.ContentFetched(Hash content, Bytes bytes)) {
-            keep(content, bytes);
+            store(content, bytes);
         }
         events.add(event);
     }
 
-    /** Stores a content in this host. */
-    public void keep(Hash hash, Bytes content) {
+    /** Stores a large value. */
+    public void store(Hash hash, Bytes content) {
         contents.put(hash, content);
     }
 
@@ -106,7 +106,7 @@ public final class RecordingHost implements Host {
         return taken(sent);
     }
 
-    /** Returns the timers that were asked for since the last call. */
+    /** Returns the timers scheduled since the last call. */
     public List<Alarm> takeAlarms() {
         return taken(alarms);
     }

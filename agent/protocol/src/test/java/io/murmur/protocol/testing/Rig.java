@@ -24,7 +24,7 @@ import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Runs one agent on a recording host. It is number 0 of a swarm, and the test plays all others. */
+/** Runs one agent on a recording host. It is member 0 of a swarm, and the test plays all the others. */
 public final class Rig {
     private final Toolkit tools = Tools.plain(Seals.verifier());
     private final RecordingHost host = new RecordingHost();
@@ -37,17 +37,17 @@ public final class Rig {
 
     private record Due(long atNanos, long order, long token) {}
 
-    /** @param size the number of members that the agent knows from the start, itself included */
+    /** @param size the initial number of members, including the agent */
     public Rig(int size, Settings settings) {
         this(size, settings, Extension.Factory.NONE);
     }
 
-    /** An agent with a second protocol. */
+    /** Starts an agent with an extension. */
     public Rig(int size, Settings settings, Extension.Factory extension) {
         this(size, settings, extension, SeedList.of(List.of()));
     }
 
-    /** An agent with a second protocol and seeds. */
+    /** Starts an agent with an extension and seeds. */
     public Rig(int size, Settings settings, Extension.Factory extension, SeedList seeds) {
         this.settings = settings;
         Member self = Swarm.member(0);
@@ -75,7 +75,7 @@ public final class Rig {
         return nowNanos;
     }
 
-    /** Lets time pass. Timers fire when they are due. */
+    /** Advances time, firing timers as they fall due. */
     public Rig run(long nanos) {
         long end = nowNanos + nanos;
         collect();
@@ -95,13 +95,13 @@ public final class Rig {
         }
     }
 
-    /** Returns the number of timers that the agent waits for. */
+    /** Returns the number of outstanding timers. */
     public int timers() {
         collect();
         return due.size();
     }
 
-    /** Lets a datagram with these messages arrive from a member. */
+    /** Delivers a datagram with these messages from a member. */
     public Rig hear(int from, Message... messages) {
         return hear(from, Datagram.from(Swarm.member(from).id(), messages));
     }
@@ -110,7 +110,7 @@ public final class Rig {
         return hear(from, datagram.encoded().toArray());
     }
 
-    /** Lets any bytes arrive. */
+    /** Delivers arbitrary bytes. */
     public Rig hear(int from, byte[] bytes) {
         agent.receive(nowNanos, Swarm.address(from), bytes, 0, bytes.length);
         collect();
@@ -132,7 +132,7 @@ public final class Rig {
                 .toList();
     }
 
-    /** Returns what the agent believes of a member. */
+    /** Returns a member's status in the agent's roster. */
     public Status status(int index) {
         return Swarm.status(agent, index);
     }
@@ -142,13 +142,13 @@ public final class Rig {
         return all.filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    /** Returns a genuine entry of another member, written some time ago. A negative age is in the future. */
+    /** Returns a validly sealed entry of another member. A negative age is in the future. */
     public Entry entry(int owner, String key, String value, long ageMillis) {
         Origin origin = origin(owner, ageMillis, Scope.SWARM);
         return Seals.sealed(Entry.put(origin, Swarm.bytes(key), Swarm.bytes(value), tools.hasher()));
     }
 
-    /** Returns a genuine deletion by another member. */
+    /** Returns a validly sealed tombstone of another member. */
     public Entry tombstone(int owner, String key, long ageMillis) {
         Origin origin = origin(owner, ageMillis, Scope.SWARM);
         return Seals.sealed(Entry.tombstone(origin, Swarm.bytes(key), tools.hasher()));
@@ -159,7 +159,7 @@ public final class Rig {
         return new Origin(Version.of(millis, 0), Swarm.member(owner).id(), scope);
     }
 
-    /** Returns about how much memory the agent takes, without its identity and its host. */
+    /** Estimates the agent's memory, excluding its host, tools and settings. */
     public long footprint() {
         return Footprint.of(agent, host, tools, settings);
     }

@@ -7,7 +7,7 @@ import io.murmur.protocol.state.Entry;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Makes simple seals for tests. They are enough to detect a forgery, but are no signatures. */
+/** Cheap seals for tests. They detect a forgery, but are not signatures. */
 public final class Seals {
     private Seals() {}
 
@@ -19,7 +19,7 @@ public final class Seals {
         return entry -> Arrays.equals(entry.seal(), seal(entry.owner(), entry.contentHash()));
     }
 
-    /** Returns the entry with its owner's genuine seal. */
+    /** Returns the entry with its owner's valid seal. */
     public static Entry sealed(Entry entry) {
         return entry.sealed(seal(entry.owner(), entry.contentHash()));
     }

@@ -29,11 +29,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a small swarm in one thread with virtual time. The same seed gives the same run. Agents are numbered in the
- * order in which they start.
+ * Runs a small swarm in one thread with virtual time. The same seed gives the same run. Agents are numbered in start
+ * order.
  */
 public final class Swarm {
-    /** The time at which every swarm begins, in the middle of November 2023. */
+    /** The start time of every swarm, in November 2023. */
     public static final long BEGINNING_NANOS = 1_700_000_000_000_000_000L;
 
     public static final long MILLI = 1_000_000L;
@@ -44,19 +44,19 @@ public final class Swarm {
     private final Settings settings;
     private final long seed;
     private final Network network;
-    private final Chronicle chronicle = new Chronicle();
+    private final History chronicle = new History();
     private final Toolkit tools = Tools.plain(Seals.verifier());
     private final List<Node> nodes = new ArrayList<>();
-    private final Map<Address, Integer> places = new HashMap<>();
+    private final Map<Address, Integer> indexByAddress = new HashMap<>();
     private final PriorityQueue<Occurrence> queue =
             new PriorityQueue<>(Comparator.comparingLong(Occurrence::atNanos).thenComparingLong(Occurrence::order));
     private final Map<Integer, Long> clocks = new HashMap<>();
-    private boolean tellsTime;
+    private boolean timestamps;
     private Extension.@Nullable Factory extension;
     private long nowNanos = BEGINNING_NANOS;
     private long order;
 
-    /** @param source where its datagrams come from */
+    /** @param source the source address of its datagrams */
     private record Node(Agent agent, AgentContext local, RecordingHost host, Address source, int life, boolean runs) {}
 
     private record Occurrence(long atNanos, long order, int node, int life, Consumer<Agent> what) {}
@@ -67,7 +67,7 @@ public final class Swarm {
         this.network = new Network(seed ^ 0x5DEECE66DL);
     }
 
-    /** Gives a second protocol to the agents that start from now on. */
+    /** Sets the extension for agents that start from now on. */
     public Swarm extending(Extension.Factory factory) {
         extension = factory;
         return this;
@@ -88,8 +88,8 @@ public final class Swarm {
         Swarm swarm = new Swarm(settings, seed);
         for (int group = 1; group <= sizes.length; group++) {
             int first = swarm.size();
-            IntStream mates = IntStream.range(first, first + sizes[group - 1]);
-            Roster roster = Roster.of(mates.mapToObj(Swarm::member).toList());
+            IntStream members = IntStream.range(first, first + sizes[group - 1]);
+            Roster roster = Roster.of(members.mapToObj(Swarm::member).toList());
             for (int i = 0; i < sizes[group - 1]; i++) {
                 swarm.add(roster, swarm.emptyState(), group);
             }
@@ -97,7 +97,7 @@ public final class Swarm {
         return swarm;
     }
 
-    /** Returns the member that agent number {@code index} is at its first start. */
+    /** Returns agent {@code index} as a member, at its first incarnation. */
     public static Member member(int index) {
         long id = (index + 1) * 0x9E3779B97F4A7C15L;
         return new Member(id, address(index), 0, Status.ALIVE, "agent-" + index);
@@ -111,40 +111,40 @@ public final class Swarm {
         return State.empty(settings.limits());
     }
 
-    /** Starts one more agent with a roster, which must list it, and a state. Returns its number. */
+    /** Starts another agent with a roster, which must include it, and a state. Returns its index. */
     public int add(Roster roster, State state, List<Address> seeds) {
         return add(roster, state, 0, seeds);
     }
 
-    /** Starts one more agent as a member of a group. Returns its number. */
+    /** Starts another agent as a member of a group. Returns its index. */
     public int add(Roster roster, State state, long group) {
         return add(roster, state, group, List.of());
     }
 
     private int add(Roster roster, State state, long group, List<Address> seeds) {
-        return add(born(member(nodes.size()), roster, state, 0, group), seeds);
+        return add(create(member(nodes.size()), roster, state, 0, group), seeds);
     }
 
     private int add(Node node, List<Address> seeds) {
         int index = nodes.size();
         nodes.add(node);
-        places.put(node.source, index);
+        indexByAddress.put(node.source, index);
         act(index, agent -> agent.start(nowNanos, SeedList.of(seeds)));
         return index;
     }
 
     /**
-     * Starts one more agent with any identity, for example that of another agent. Returns its number.
+     * Starts another agent with any identity, such as a copy of an existing one. Returns its index.
      *
-     * @param source the address that its datagrams come from, whatever address it claims
+     * @param source the source address of its datagrams, whatever address it advertises
      */
     public int join(Member member, Address source, int... seeds) {
-        Node born = born(member, Roster.of(List.of(member)), emptyState(), nodes.size(), 0);
-        Node node = new Node(born.agent, born.local, born.host, source, 0, true);
+        Node create = create(member, Roster.of(List.of(member)), emptyState(), nodes.size(), 0);
+        Node node = new Node(create.agent, create.local, create.host, source, 0, true);
         return add(node, IntStream.of(seeds).mapToObj(Swarm::address).toList());
     }
 
-    /** Starts one more agent that knows only seeds. */
+    /** Starts another agent that knows only its seeds. */
     public int join(int... seeds) {
         Roster alone = Roster.of(List.of(member(nodes.size())));
         return add(
@@ -153,16 +153,15 @@ public final class Swarm {
                 IntStream.of(seeds).mapToObj(Swarm::address).toList());
     }
 
-    private Node born(Member member, Roster roster, State state, int life, long group) {
-        return born(member, roster, state, life, group, 0);
+    private Node create(Member member, Roster roster, State state, int life, long group) {
+        return create(member, roster, state, life, group, 0);
     }
 
-    private Node born(Member member, Roster roster, State state, int life, long group, long lastVersion) {
+    private Node create(Member member, Roster roster, State state, int life, long group, long lastVersion) {
         RecordingHost host = new RecordingHost();
-        // SplitMix64 walks in steps of one constant, so seeds that differ by multiples of it would give the same
-        // numbers
-        long luck = new SeededRandom(seed ^ Long.reverse(member.id() + life)).nextLong();
-        Identity identity = new Identity(member, Seals.of(member.id()), luck, lastVersion);
+        // SplitMix64 advances by a constant, so seeds that differ by a multiple of it would yield overlapping sequences
+        long agentSeed = new SeededRandom(seed ^ Long.reverse(member.id() + life)).nextLong();
+        Identity identity = new Identity(member, Seals.of(member.id()), agentSeed, lastVersion);
         AgentContext[] local = new AgentContext[1];
         Extension.Factory grouping = own -> {
             local[0] = own;
@@ -176,7 +175,7 @@ public final class Swarm {
         return new Node(agent, local[0], host, member.address(), life, true);
     }
 
-    /** Lets an agent open an exchange with one of another group. */
+    /** Opens a long link from one agent to an agent of another group. */
     public void link(int from, int to) {
         AgentContext local = nodes.get(from).local;
         act(from, _ -> {
@@ -190,44 +189,44 @@ public final class Swarm {
         return nodes.get(index).local.group();
     }
 
-    /** Stops an agent without a farewell. */
+    /** Stops an agent without a graceful leave. */
     public void crash(int index) {
         Node node = nodes.get(index);
         nodes.set(index, new Node(node.agent, node.local, node.host, node.source, node.life, false));
     }
 
-    /** Starts a crashed agent again, with nothing but its identity. */
+    /** Restarts a crashed agent with only its identity. */
     public void restart(int index, long incarnation, int... seeds) {
         restart(index, incarnation, emptyState(), seeds);
     }
 
-    /** Starts a crashed agent again, with its identity and the state that its disk kept. */
+    /** Restarts a crashed agent with its identity and a persisted state. */
     public void restart(int index, long incarnation, State kept, int... seeds) {
         Member member = member(index).with(incarnation, Status.ALIVE);
         int life = nodes.get(index).life + 1;
-        nodes.set(index, born(member, Roster.of(List.of(member)), kept, life, 0));
+        nodes.set(index, create(member, Roster.of(List.of(member)), kept, life, 0));
         List<Address> where = IntStream.of(seeds).mapToObj(Swarm::address).toList();
         act(index, agent -> agent.start(nowNanos, SeedList.of(where)));
     }
 
-    /** Starts a stopped agent again, with everything that it held. */
+    /** Restarts a stopped agent with its state and its last version. */
     public void resume(int index, long incarnation, int... seeds) {
         Node before = nodes.get(index);
         Member member = before.local.self().with(incarnation, Status.ALIVE);
         Roster alone = Roster.of(List.of(member));
         long last = before.agent.lastVersion();
-        nodes.set(index, born(member, alone, before.agent.state(), before.life + 1, 0, last));
+        nodes.set(index, create(member, alone, before.agent.state(), before.life + 1, 0, last));
         List<Address> where = IntStream.of(seeds).mapToObj(Swarm::address).toList();
         act(index, agent -> agent.clock(nowNanos, 0, clocks.getOrDefault(index, 0L)));
         act(index, agent -> agent.start(nowNanos, SeedList.of(where)));
     }
 
-    /** From now on each datagram tells the sender's wall clock. */
+    /** Makes every datagram carry its sender's wall clock from now on. */
     public void tellTime() {
-        tellsTime = true;
+        timestamps = true;
     }
 
-    /** Sets the wall clock of an agent's machine ahead of true time. */
+    /** Steps an agent's wall clock to this offset from true time. */
     public void clock(int index, long aheadNanos) {
         clocks.put(index, aheadNanos);
         act(index, agent -> agent.clock(nowNanos, 0, aheadNanos));
@@ -245,7 +244,7 @@ public final class Swarm {
         return network;
     }
 
-    public Chronicle chronicle() {
+    public History chronicle() {
         return chronicle;
     }
 
@@ -270,7 +269,7 @@ public final class Swarm {
         return nodes.stream().filter(Node::runs).map(Node::agent).toList();
     }
 
-    /** Does something with an agent now, and carries out what it asks its host for. */
+    /** Calls an agent now, and carries out the effects that it requests. */
     public void act(int index, Consumer<Agent> what) {
         Node node = nodes.get(index);
         what.accept(node.agent);
@@ -279,7 +278,7 @@ public final class Swarm {
         }
         for (RecordingHost.Sent sent : node.host.takeSent()) {
             chronicle.sent(nowNanos, index, sent);
-            Integer to = places.get(sent.to());
+            Integer to = indexByAddress.get(sent.to());
             if (to != null) {
                 carry(index, to, sent.bytes());
             }
@@ -292,12 +291,12 @@ public final class Swarm {
             long latency = network.latency(from, to);
             if (latency >= 0) {
                 long sentMillis = (nowNanos + clocks.getOrDefault(from, 0L)) / MILLI;
-                deliver(nodes.get(from).source, to, tellsTime ? sentMillis : Agent.UNTOLD, bytes, latency);
+                deliver(nodes.get(from).source, to, timestamps ? sentMillis : Agent.UNTOLD, bytes, latency);
             }
         }
     }
 
-    /** Lets a datagram arrive from any address. */
+    /** Delivers a datagram from any address. */
     public void deliver(Address from, int to, Bytes bytes, long delayNanos) {
         deliver(from, to, Agent.UNTOLD, bytes, delayNanos);
     }
@@ -311,12 +310,12 @@ public final class Swarm {
         queue.add(new Occurrence(nowNanos + delayNanos, order++, index, nodes.get(index).life, what));
     }
 
-    /** Lets some time pass. */
+    /** Advances time. */
     public void run(long nanos) {
         until(() -> false, nanos);
     }
 
-    /** Lets time pass until a condition holds, or the time is over. Returns whether the condition holds. */
+    /** Advances time until a condition holds or the timeout elapses. Returns whether it holds. */
     public boolean until(BooleanSupplier so, long nanosMax) {
         long end = nowNanos + nanosMax;
         int busy = 0;
@@ -364,21 +363,21 @@ public final class Swarm {
         return outcome[0];
     }
 
-    /** Returns whether all running agents hold the same state. */
+    /** Returns whether all running agents have the same state. */
     public boolean agrees() {
         List<Agent> all = running();
         return all.stream()
                 .allMatch(agent -> agent.state().equals(all.getFirst().state()));
     }
 
-    /** Returns whether all running agents believe that exactly these agents are alive, and suspect none. */
-    public boolean believes(int... alive) {
+    /** Returns whether every running agent sees exactly these agents as alive, and suspects none. */
+    public boolean allSeeAlive(int... alive) {
         return running().stream()
                 .allMatch(agent -> agent.roster().live() == alive.length
                         && IntStream.of(alive).allMatch(index -> status(agent, index) == Status.ALIVE));
     }
 
-    /** Returns what an agent believes of another. It is {@link Status#DEAD} for one that it does not know. */
+    /** Returns a member's status in an agent's roster; {@link Status#DEAD} if it is not listed. */
     public static Status status(Agent agent, int index) {
         Member member = agent.roster().find(member(index).id());
         return member == null ? Status.DEAD : member.status();

@@ -8,7 +8,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Limits;
 import io.murmur.protocol.wire.EntryDecoder;
 
-/** Makes the simplest tools for an agent. They calculate everything anew. */
+/** Creates the simplest toolkit for an agent, without caching. */
 public final class Tools {
     private Tools() {}
 

@@ -1,6 +1,5 @@
 /**
- * Tools for tests of agents: a host that records, and a small swarm in one thread with a virtual clock. The tests of
- * other modules use them too.
+ * Test fixtures: a recording host, and a small single-threaded swarm with a virtual clock. Other modules use them too.
  */
 @NullMarked
 package io.murmur.protocol.testing;

@@ -25,7 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/** Checks that a datagram is read as it was written. */
+/** Checks that datagrams round-trip. */
 class DatagramProperties {
     private static final int CAPACITY = 1_200;
 
@@ -94,7 +94,7 @@ class DatagramProperties {
     }
 
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
-    void packsWhatFitsAndRefusesTheRestWithoutATrace(
+    void packsWhatFitsAndRejectsTheRestWithoutSideEffects(
             @ForAll("manyMessages") List<Message> all,
             @ForAll @IntRange(min = DatagramLayout.HEADER_BYTES, max = CAPACITY) int capacity) {
         writer.lend(buffer, 0, capacity);
@@ -103,13 +103,13 @@ class DatagramProperties {
         for (Message message : all) {
             byte[] before = Arrays.copyOf(buffer, writer.length());
             if (writer.write(message)) {
-                packed.add(told(message, capacity - DatagramLayout.HEADER_BYTES));
+                packed.add(asCarried(message, capacity - DatagramLayout.HEADER_BYTES));
             } else {
                 assertEquals(before.length, writer.length());
                 assertArrayEquals(before, Arrays.copyOf(buffer, writer.length()));
             }
         }
-        assertTrue(writer.length() <= capacity && writer.room() == capacity - writer.length());
+        assertTrue(writer.length() <= capacity && writer.capacity() == capacity - writer.length());
         assertNull(reader.read(buffer, 0, writer.length()));
         assertEquals(packed, reader.messages());
         boolean entries = packed.stream()
@@ -124,17 +124,14 @@ class DatagramProperties {
         assertEquals(probe && !entries, Glance.probes(buffer, 0, writer.length()));
     }
 
-    /**
-     * Returns what a datagram with so much room carries of a message. A creation context that does not fit beside its
-     * entry is left out.
-     */
-    private static Message told(Message message, int room) {
+    /** Returns a message as a datagram of this capacity carries it: without a creation context that does not fit. */
+    private static Message asCarried(Message message, int capacity) {
         return switch (message) {
             case Message.Push push
-            when DatagramWriter.pushBytes(push.entry(), push.context()) > room ->
+            when DatagramWriter.pushBytes(push.entry(), push.context()) > capacity ->
                 new Message.Push(push.hops(), push.entry());
             case Message.Fragment f
-            when 27 + f.part().length() + CreationContext.BYTES > room ->
+            when 27 + f.part().length() + CreationContext.BYTES > capacity ->
                 new Message.Fragment(f.key(), f.version(), f.total(), f.offset(), f.part());
             default -> message;
         };
@@ -147,7 +144,7 @@ class DatagramProperties {
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void anEntryWithoutACreationContextTakesNotAByteMore(@ForAll("traced") Message.Push push) {
+    void anEntryWithoutACreationContextHasNoOverheadForIt(@ForAll("traced") Message.Push push) {
         writer.lend(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         assertTrue(writer.push(3, push.entry(), null));
@@ -158,29 +155,28 @@ class DatagramProperties {
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void refusesACreationContextThatIsNone(
-            @ForAll("traced") Message.Push push, @ForAll @IntRange(max = 255) int value) {
+    void rejectsAnInvalidCreationContext(@ForAll("traced") Message.Push push, @ForAll @IntRange(max = 255) int value) {
         writer.lend(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         assertTrue(writer.write(push));
         int end = writer.length();
-        byte[] whole = Arrays.copyOf(buffer, end);
+        byte[] original = Arrays.copyOf(buffer, end);
         buffer[end - 2] = (byte) value;
         assertEquals(value == 1 || value == 3 ? null : Malformed.RANGE, reader.read(buffer, 0, end), "flags");
-        buffer[end - 2] = whole[end - 2];
+        buffer[end - 2] = original[end - 2];
         buffer[end - 1] = (byte) value;
         boolean budget = value >= 1 && value <= CreationContext.BUDGET_MAX;
         assertEquals(budget ? null : Malformed.RANGE, reader.read(buffer, 0, end), "hop budget");
-        buffer[end - 1] = whole[end - 1];
+        buffer[end - 1] = original[end - 1];
         Arrays.fill(buffer, end - 10, end - 2, (byte) 0);
         assertEquals(Malformed.RANGE, reader.read(buffer, 0, end), "span id");
-        System.arraycopy(whole, end - 10, buffer, end - 10, 8);
+        System.arraycopy(original, end - 10, buffer, end - 10, 8);
         Arrays.fill(buffer, end - 26, end - 10, (byte) 0);
         assertEquals(Malformed.RANGE, reader.read(buffer, 0, end), "trace id");
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void onlyWhatBringsAnEntryOrItsBeginningMayHaveACreationContext(@ForAll("messages") Message message) {
+    void onlyPushesAndFragmentsMayHaveACreationContext(@ForAll("messages") Message message) {
         writer.lend(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         assertTrue(writer.write(message));
@@ -204,40 +200,42 @@ class DatagramProperties {
     }
 
     @Property(tries = 1_000, edgeCases = EdgeCasesMode.NONE)
-    void theNewsFlagIsUpExactlyIfThereIsSomethingToLearn(@ForAll("manyMessages") List<Message> all) {
+    void theUpdatesFlagIsSetExactlyForEntriesAndClaims(@ForAll("manyMessages") List<Message> all) {
         writer.lend(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
-        boolean news = false;
+        boolean updates = false;
         for (Message message : all) {
-            news |= writer.write(message) && teaches(message);
+            updates |= writer.write(message) && isUpdate(message);
         }
-        assertEquals(news, DatagramLayout.carriesNews(buffer, 0));
+        assertEquals(updates, DatagramLayout.carriesNews(buffer, 0));
         assertNull(reader.read(buffer, 0, writer.length()));
-        assertEquals(news, reader.news());
+        assertEquals(updates, reader.hasUpdates());
     }
 
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
-    void aLyingNewsFlagIsRefused(@ForAll("manyMessages") List<Message> all) {
+    void rejectsAWrongUpdatesFlag(@ForAll("manyMessages") List<Message> all) {
         writer.lend(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         all.forEach(writer::write);
-        buffer[DatagramLayout.FLAGS_AT] ^= DatagramLayout.NEWS;
+        buffer[DatagramLayout.FLAGS_AT] ^= DatagramLayout.UPDATES;
         assertEquals(Malformed.FLAGS, reader.read(buffer, 0, writer.length()));
     }
 
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
-    void refusesEveryTruncation(@ForAll("messages") Message message) {
+    void rejectsEveryTruncation(@ForAll("messages") Message message) {
         writer.lend(buffer, 0, CAPACITY);
         writer.header(1, 0, 2, 3, Hash.ZERO);
         writer.write(message);
         for (int length = 0; length < writer.length(); length++) {
             Malformed reason = reader.read(buffer, 0, length);
-            assertTrue(reason != null || (length == DatagramLayout.HEADER_BYTES && !reader.news()), "length " + length);
+            assertTrue(
+                    reason != null || (length == DatagramLayout.HEADER_BYTES && !reader.hasUpdates()),
+                    "length " + length);
         }
     }
 
     /** Returns whether a message carries an entry, a claim about a member, or a part of either. */
-    private static boolean teaches(Message message) {
+    private static boolean isUpdate(Message message) {
         return switch (message) {
             case Message.Push _, Message.Fragment _, Message.Join _, Message.Update _, Message.Known _ -> true;
             case Message.Chunk _ -> true;

@@ -22,7 +22,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.Tag;
 
-/** Reads a million hostile datagrams. Each must be read whole or refused with a reason, at a bounded cost. */
+/** Fuzzes the reader. Each datagram must be read in full or rejected with a reason, at bounded cost. */
 class HostileDatagramTest {
     private static final long SEED = 20_260_101;
     private static final int COUNT = 1_000_000;
@@ -33,7 +33,7 @@ class HostileDatagramTest {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     @Example
-    void aMillionHostileDatagramsAreReadOrRefused() {
+    void readsOrRejectsAMillionMutatedDatagrams() {
         loadClasses();
         Mutations mutations = new Mutations(SEED, corpus());
         assertTimeoutPreemptively(Duration.ofMinutes(2), () -> readAll(mutations, COUNT));
@@ -41,7 +41,7 @@ class HostileDatagramTest {
 
     @Tag("campaign")
     @Example
-    void soAreAHundredMillion() {
+    void readsOrRejectsAHundredMillionMutatedDatagrams() {
         loadClasses();
         readAll(new Mutations(SEED + 2, corpus()), 100 * COUNT);
     }
@@ -63,7 +63,7 @@ class HostileDatagramTest {
             }
         }
         assertEquals(EnumSet.allOf(Malformed.class), reasons);
-        assertTrue(accepted > count / 100, accepted + " accepted: the mutations are too wild to test the accepted");
+        assertTrue(accepted > count / 100, accepted + " accepted: too few valid mutations to test the round trip");
     }
 
     /** The first read also loads classes, which must not count. */
@@ -75,7 +75,7 @@ class HostileDatagramTest {
         }
     }
 
-    /** A datagram has only one encoding, so nothing can hide in it. */
+    /** The encoding is canonical, so a datagram cannot carry hidden data. */
     private void assertRewritesAs(byte[] bytes, int index) {
         writer.lend(rewritten, 0, rewritten.length);
         writer.header(reader.sender(), reader.group(), reader.rosterDigest(), reader.watermark(), reader.root())

@@ -17,7 +17,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 import org.jspecify.annotations.Nullable;
 
-/** Generates messages of every kind. Each fits into any datagram. */
+/** Generates messages of every kind. Each fits in a datagram. */
 public final class Messages {
     private static final Hasher HASHER = new Hasher();
     private static final int PART_BYTES = 1_000;
@@ -139,9 +139,9 @@ public final class Messages {
     private static Arbitrary<Message.Fragment> fragments() {
         return Combinators.combine(longs(), longs(), bytes(1, PART_BYTES), totals(), totals(), contexts())
                 .as((key, version, part, total, offset, context) -> {
-                    int whole = Math.max(part.length, total);
-                    int at = context == null ? Math.min(offset, whole - part.length) : 0;
-                    return new Message.Fragment(key, version, whole, at, Bytes.of(part), context);
+                    int length = Math.max(part.length, total);
+                    int at = context == null ? Math.min(offset, length - part.length) : 0;
+                    return new Message.Fragment(key, version, length, at, Bytes.of(part), context);
                 });
     }
 
@@ -157,24 +157,25 @@ public final class Messages {
     private static Arbitrary<Message.Chunk> chunks() {
         return Combinators.combine(hashes(), bytes(0, PART_BYTES), totals(), totals())
                 .as((hash, part, total, offset) -> {
-                    int whole = part.length == 0 ? 0 : Math.max(part.length, total);
-                    return new Message.Chunk(hash, whole, Math.min(offset, whole - part.length), Bytes.of(part));
+                    int length = part.length == 0 ? 0 : Math.max(part.length, total);
+                    return new Message.Chunk(hash, length, Math.min(offset, length - part.length), Bytes.of(part));
                 });
     }
 
     private static Arbitrary<Message.Nodes> nodes() {
         Arbitrary<long[]> prefixes = longs().array(long[].class).ofSize(Children.COUNT);
         return Combinators.combine(depths(), longs(), prefixes)
-                .as((depth, bits, children) -> new Message.Nodes(depth, place(depth, bits), Children.of(children)));
+                .as((depth, bits, children) -> new Message.Nodes(depth, path(depth, bits), Children.of(children)));
     }
 
     private static Arbitrary<Message.Leaves> leaves() {
-        Arbitrary<Stamps> stamps = Arbitraries.integers()
-                .between(0, Stamps.MAX)
-                .flatMap(size ->
-                        longs().array(long[].class).ofSize(size * Stamps.WIDTH).map(Stamps::of));
+        Arbitrary<LeafSummaries> stamps = Arbitraries.integers()
+                .between(0, LeafSummaries.MAX)
+                .flatMap(size -> longs().array(long[].class)
+                        .ofSize(size * LeafSummaries.WIDTH)
+                        .map(LeafSummaries::of));
         return Combinators.combine(depths(), longs(), stamps)
-                .as((depth, bits, all) -> new Message.Leaves(depth, place(depth, bits), all));
+                .as((depth, bits, all) -> new Message.Leaves(depth, path(depth, bits), all));
     }
 
     private static Arbitrary<Message.Rosters> rosters() {
@@ -190,7 +191,7 @@ public final class Messages {
                 .map(steps -> steps * Children.BITS);
     }
 
-    private static long place(int depth, long bits) {
+    private static long path(int depth, long bits) {
         return depth == 0 ? 0 : bits >>> (64 - depth) << (64 - depth);
     }
 }

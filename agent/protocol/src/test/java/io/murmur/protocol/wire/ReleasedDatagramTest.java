@@ -18,7 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a datagram of a released agent still means the same, and is still written alike. */
+/** Checks that a datagram of a released agent is still read and written identically. */
 class ReleasedDatagramTest {
     private static final String RELEASED =
             "010100000000000000160000000000000017000000000000001800000000000000190000000000000005000000000000"
@@ -52,7 +52,7 @@ class ReleasedDatagramTest {
     }
 
     @Test
-    void itIsRead() {
+    void readsAReleasedDatagram() {
         DatagramReader reader = new DatagramReader(Tools.decoder(new Hasher()));
         byte[] bytes = HexFormat.of().parseHex(RELEASED);
         assertNull(reader.read(bytes, 0, bytes.length));
@@ -62,7 +62,7 @@ class ReleasedDatagramTest {
     }
 
     @Test
-    void itIsWrittenAlike() {
+    void writesAReleasedDatagramIdentically() {
         byte[] bytes = new byte[1_200];
         DatagramWriter writer = new DatagramWriter();
         writer.lend(bytes, 0, bytes.length);

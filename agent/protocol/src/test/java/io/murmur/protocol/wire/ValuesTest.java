@@ -29,26 +29,27 @@ class ValuesTest {
     }
 
     @Test
-    void aPlaceHasSixteenChildren() {
+    void aNodeHasSixteenChildren() {
         assertThrows(IllegalArgumentException.class, () -> Children.of(new long[15]));
         assertEquals(Children.of(new long[16]), Children.of(new long[16]));
     }
 
     @Test
-    void stampsComeInTriplesAndNotTooMany() {
-        assertThrows(IllegalArgumentException.class, () -> Stamps.of(new long[4]));
-        assertThrows(IllegalArgumentException.class, () -> Stamps.of(new long[3 * (Stamps.MAX + 1)]));
-        Stamps stamps = Stamps.of(new long[] {1, 2, 3, 4, 5, 6});
+    void leafSummariesAreABoundedNumberOfTriples() {
+        assertThrows(IllegalArgumentException.class, () -> LeafSummaries.of(new long[4]));
+        assertThrows(IllegalArgumentException.class, () -> LeafSummaries.of(new long[3 * (LeafSummaries.MAX + 1)]));
+        LeafSummaries stamps = LeafSummaries.of(new long[] {1, 2, 3, 4, 5, 6});
         assertEquals(1, stamps.indexOf(4));
         assertEquals(-1, stamps.indexOf(5));
         assertEquals(6, stamps.hash(1));
     }
 
     @Test
-    void aWriterRefusesABufferWithoutRoomForAHeader() {
+    void aWriterRejectsABufferTooSmallForAHeader() {
         DatagramWriter writer = new DatagramWriter();
-        assertThrows(IllegalArgumentException.class, () -> writer.lend(new byte[100], 0, 57));
-        assertThrows(IllegalArgumentException.class, () -> writer.lend(new byte[100], 50, 58));
+        assertThrows(
+                IllegalArgumentException.class, () -> writer.lend(new byte[100], 0, DatagramLayout.HEADER_BYTES - 1));
+        assertThrows(IllegalArgumentException.class, () -> writer.lend(new byte[100], 50, DatagramLayout.HEADER_BYTES));
     }
 
     private static @Nullable Malformed reasonFor(Message message) {
@@ -57,7 +58,7 @@ class ValuesTest {
     }
 
     @Test
-    void numbersOutOfTheirRangeAreRefused() {
+    void rejectsFieldsOutOfRange() {
         Bytes part = Bytes.of(new byte[4]);
         int max = DatagramLayout.TOTAL_MAX;
         List<Message> wrong = List.of(
@@ -77,12 +78,12 @@ class ValuesTest {
                 new Message.Nodes(60, 0, Children.of(new long[16])),
                 new Message.Nodes(0, 1, Children.of(new long[16])),
                 new Message.Nodes(4, 1, Children.of(new long[16])),
-                new Message.Leaves(56, 1, Stamps.of(new long[0])),
+                new Message.Leaves(56, 1, LeafSummaries.of(new long[0])),
                 new Message.Rosters(true, Sums.of(new long[256])));
         for (Message message : wrong) {
             assertEquals(Malformed.RANGE, reasonFor(message), message.toString());
         }
         assertNull(reasonFor(new Message.Fragment(1, 1, max, max - 4, part)));
-        assertNull(reasonFor(new Message.Leaves(56, 1L << 8, Stamps.of(new long[0]))));
+        assertNull(reasonFor(new Message.Leaves(56, 1L << 8, LeafSummaries.of(new long[0]))));
     }
 }

@@ -1,0 +1,129 @@
+package io.murmur.protocol.agent;
+
+import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.ending.KeyExpirer;
+import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Verdict;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.wire.CreationContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes batches of entries atomically, and maintains expiry records. An expiring entry takes two entries of capacity.
+ */
+final class BatchWriter {
+    private final AgentContext local;
+    private final EntryWriter writes;
+    private final ExpiryRecordBuilder records;
+
+    BatchWriter(AgentContext local, EntryWriter writes, ExpiryRecordBuilder records) {
+        this.local = local;
+        this.writes = writes;
+        this.records = records;
+    }
+
+    /** @param drafts no two may have the same key and scope */
+    JointOutcome write(List<EntryDraft> drafts, @Nullable CreationContext context) {
+        for (int i = 0; i < drafts.size(); i++) {
+            Refusal rejection = writes.rejection(drafts.get(i));
+            if (rejection != null) {
+                return rejected(rejection, i);
+            }
+        }
+        List<Entry> written = new ArrayList<>(drafts.size());
+        List<Entry> all = new ArrayList<>(drafts.size());
+        for (EntryDraft draft : drafts) {
+            Entry entry = records.entry(draft);
+            if (!entry.isByOwnerOfKey()) {
+                return rejected(Refusal.KEY_OWNER, written.size());
+            }
+            if (draft.lifetime().ends()) {
+                all.add(records.expiryRecord(
+                        entry,
+                        draft.lifetime())); // the record goes first, so that no agent sees the entry as permanent
+            }
+            all.add(entry);
+            written.add(entry);
+        }
+        if (!fit(all)) {
+            return rejected(Refusal.FULL, 0);
+        }
+        all.forEach(entry -> writes.apply(entry, context));
+        return new JointOutcome.Written(List.copyOf(written));
+    }
+
+    /**
+     * Returns, by trie position, the lifetimes of this agent's expiring entries whose versions are too far in the
+     * future. Correcting such a version invalidates the entry's expiry record.
+     */
+    Map<Hash, Lifetime> lifetimesAhead() {
+        Map<Hash, Lifetime> ahead = new LinkedHashMap<>();
+        KeyEnds expiries = writes.expiries();
+        local.state().trie().forEach(entry -> {
+            boolean expiring = expiries.endMillis(entry) > 0 || expiries.isAsOwner(entry);
+            if (expiring && entry.owner() == local.id() && !local.clock().accepts(entry.version(), local.wallNanos())) {
+                long ttlMillis = expiries.endMillis(entry) == 0
+                        ? 0
+                        : Math.clamp(
+                                expiries.endMillis(entry) - Version.millis(entry.version()),
+                                Lifetime.MILLIS_MIN,
+                                Lifetime.MILLIS_MAX);
+                ahead.put(entry.key(), new Lifetime(ttlMillis, expiries.isAsOwner(entry)));
+            }
+        });
+        return ahead;
+    }
+
+    /** Writes new expiry records for entries whose versions were corrected. */
+    void rewriteRecords(Map<Hash, Lifetime> lifetimes) {
+        lifetimes.forEach((position, lifetime) -> {
+            Entry entry = local.state().get(position);
+            if (entry != null && entry.owner() == local.id() && !entry.isTombstone()) {
+                applyIfFits(records.expiryRecord(entry, lifetime));
+            }
+        });
+    }
+
+    /** Renews or deletes an expiry record. Does nothing if the state is full; the update is then requested again. */
+    void updateRecord(KeyExpirer.RecordUpdate update) {
+        Entry about = update.entry();
+        Entry written = about == null
+                ? records.tombstone(update.expiryRecord())
+                : records.expiryRecord(about, new Lifetime(0, true));
+        applyIfFits(written);
+    }
+
+    private void applyIfFits(Entry written) {
+        if (local.state().judge(written) == Verdict.FRESH) {
+            writes.apply(written, null);
+        }
+    }
+
+    private boolean fit(List<Entry> all) {
+        State shared = local.state().apply(of(all, false));
+        State home = writes.home().apply(of(all, true));
+        return all.stream()
+                .allMatch(entry -> entry.equals((entry.scope() == Scope.AGENT ? home : shared).get(entry.key())));
+    }
+
+    private static List<Entry> of(List<Entry> all, boolean home) {
+        return all.stream()
+                .filter(entry -> (entry.scope() == Scope.AGENT) == home)
+                .toList();
+    }
+
+    private JointOutcome rejected(Refusal reason, int draft) {
+        writes.rejected(reason);
+        return new JointOutcome.Refused(reason, draft);
+    }
+}

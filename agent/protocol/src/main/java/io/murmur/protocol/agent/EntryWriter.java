@@ -1,0 +1,264 @@
+package io.murmur.protocol.agent;
+
+import io.murmur.protocol.ending.KeyEnds;
+import io.murmur.protocol.ending.KeyExpirer;
+import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.gossip.Gossip;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.ClockSkew;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.host.Extension;
+import io.murmur.protocol.host.Lifecycle;
+import io.murmur.protocol.host.PendingActions;
+import io.murmur.protocol.host.Refusal;
+import io.murmur.protocol.host.Signer;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Verdict;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.CreationContext;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Handles local writes. Each is versioned, sealed and applied, or rejected with a reason and without effect. */
+final class EntryWriter {
+    private final AgentContext local;
+    private final Settings settings;
+    private final Signer signer;
+    private final Gossip gossip;
+    private final Extension extension;
+    private State home;
+    /** How far the wall clock has been stepped back since versions were last corrected. */
+    private long setBackNanos;
+    /** Null until the first batch or expiring write. */
+    private @Nullable BatchWriter batchWriter;
+    /** Null until a version repair drops an entry that this agent may write. */
+    private @Nullable AwaitedCorrections awaited;
+
+    EntryWriter(AgentContext local, Settings settings, Signer signer, Gossip gossip, Extension extension, State home) {
+        this.local = local;
+        this.settings = settings;
+        this.signer = signer;
+        this.gossip = gossip;
+        this.extension = extension;
+        this.home = home;
+    }
+
+    /** Returns the entries of {@link Scope#AGENT}. */
+    State home() {
+        return home;
+    }
+
+    /** Writes an entry for the extension, which retries if the write is rejected. */
+    void write(PendingActions.Write pending) {
+        byte[] key = pending.key().toArray();
+        Bytes value = pending.value();
+        Outcome _ = value == null ? delete(key, Scope.SWARM, null) : put(key, value.toArray(), Scope.SWARM, null);
+    }
+
+    Outcome put(byte[] key, byte[] value, Scope scope, @Nullable CreationContext context) {
+        if (value.length > settings.limits().valueBytesMax()) {
+            return rejected(Refusal.VALUE_SIZE);
+        }
+        return write(
+                key,
+                scope,
+                context,
+                origin -> Entry.put(origin, key, value, local.tools().hasher()));
+    }
+
+    Outcome delete(byte[] key, Scope scope, @Nullable CreationContext context) {
+        return write(
+                key,
+                scope,
+                context,
+                origin -> Entry.tombstone(origin, key, local.tools().hasher()));
+    }
+
+    /** Returns why a draft must be rejected now, or null. Does not check capacity or key ownership. */
+    @Nullable
+    Refusal rejection(EntryDraft draft) {
+        boolean tooLong = draft.content() instanceof EntryDraft.Value(Bytes value)
+                && value.length() > settings.limits().valueBytesMax();
+        return tooLong ? Refusal.VALUE_SIZE : rejection(draft.key().length(), draft.scope());
+    }
+
+    /** Returns whether an entry could be written now, capacity aside. */
+    boolean mayWrite(Entry entry) {
+        return rejection(entry.keyBytes().length, entry.scope()) == null;
+    }
+
+    private @Nullable Refusal rejection(int keyLength, Scope scope) {
+        if (keyLength == 0 || keyLength > settings.limits().keyBytesMax()) {
+            return Refusal.KEY_SIZE;
+        }
+        if (local.lifecycle() == Lifecycle.SILENT) {
+            return Refusal.IDENTITY;
+        }
+        if (local.lifecycle().leaving()) {
+            return Refusal.LEAVING;
+        }
+        if (!gossip.ready()) {
+            return Refusal.BUSY;
+        }
+        boolean tooFarBehind = scope != Scope.AGENT
+                && local.clockSkewOrNull() != null
+                && local.clockSkew().tooFarBehind();
+        return tooFarBehind ? Refusal.CLOCK : null;
+    }
+
+    private Outcome write(byte[] key, Scope scope, @Nullable CreationContext context, Function<Origin, Entry> entry) {
+        Refusal rejection = rejection(key.length, scope);
+        if (rejection != null) {
+            return rejected(rejection);
+        }
+        Entry unsealed = entry.apply(new Origin(local.clock().tick(local.wallNanos()), local.id(), scope));
+        if (!unsealed.isByOwnerOfKey()) {
+            return rejected(Refusal.KEY_OWNER);
+        }
+        Entry sealed = signer.sealed(unsealed);
+        State target = scope == Scope.AGENT ? home : local.state();
+        if (target.judge(sealed) != Verdict.FRESH) {
+            return rejected(Refusal.FULL);
+        }
+        apply(sealed, context);
+        return new Outcome.Written(sealed);
+    }
+
+    /** Applies and replicates a local entry. The caller has checked that it fits. */
+    void apply(Entry sealed, @Nullable CreationContext context) {
+        if (sealed.scope() == Scope.AGENT) {
+            applyUnreplicated(sealed, context);
+        } else {
+            gossip.wrote(sealed, context);
+        }
+    }
+
+    JointOutcome write(List<EntryDraft> drafts, @Nullable CreationContext context) {
+        return batchWriter().write(drafts, context);
+    }
+
+    private BatchWriter batchWriter() {
+        BatchWriter known = batchWriter;
+        if (known == null) {
+            known = new BatchWriter(
+                    local,
+                    this,
+                    new ExpiryRecordBuilder(local, signer, settings.gossip().tombstoneNanos()));
+            batchWriter = known;
+        }
+        return known;
+    }
+
+    KeyEnds expiries() {
+        KeyExpirer expirer = gossip.merger().expirer();
+        return expirer == null ? KeyEnds.NONE : expirer.expiries();
+    }
+
+    /** Handles the expiry timer. */
+    void onExpiryTimer(long turn) {
+        KeyExpirer expirer = gossip.merger().expirer();
+        if (expirer != null) {
+            expirer.fire(turn);
+        }
+    }
+
+    /** Expires the keys that are due. Returns whether this caused a write. */
+    boolean expireKeys() {
+        KeyExpirer expirer = gossip.merger().expirer();
+        if (expirer == null) {
+            return false;
+        }
+        expirer.process();
+        List<KeyExpirer.RecordUpdate> updates = expirer.drainUpdates();
+        boolean silent =
+                local.lifecycle() == Lifecycle.SILENT || local.lifecycle().leaving();
+        if (updates.isEmpty() || silent || !gossip.ready()) { // skipped updates are requested again later
+            return false;
+        }
+        updates.forEach(batchWriter()::updateRecord);
+        return true;
+    }
+
+    private void applyUnreplicated(Entry entry, @Nullable CreationContext context) {
+        home = home.apply(List.of(entry));
+        if (entry.isTombstone()) {
+            home = home.collect(entry.version()); // never replicated, so no retention is needed
+        }
+        local.observe(new Event.EntryWritten(entry, context));
+    }
+
+    /** Handles a system suspend or a wall-clock step. Returns whether versions were corrected. */
+    boolean onClockChange(long sleptNanos, long wallAheadNanos) {
+        if (sleptNanos > 0) {
+            local.observe(new Event.ClockChanged(Event.ClockChange.SLEPT, sleptNanos));
+            gossip.slept(sleptNanos);
+        }
+        long setNanos = wallAheadNanos - local.wallAheadNanos();
+        if (setNanos != 0) {
+            setBackNanos = Math.max(0, setBackNanos - setNanos);
+            local.observe(new Event.ClockChanged(Event.ClockChange.SET, setNanos));
+            local.clockSkew().onStep(wallAheadNanos);
+            return repairVersions();
+        }
+        return false;
+    }
+
+    /**
+     * Corrects versions that were issued while the clock was ahead, and returns whether it did. Acts only once peers
+     * have confirmed the time, and only if the highest version exceeds the drift limit.
+     */
+    boolean repairVersions() {
+        ClockSkew skew = local.clockSkewOrNull();
+        if (skew == null
+                || !skew.isConfirmed()
+                || local.clock().accepts(local.clock().last(), local.wallNanos())) {
+            return false;
+        }
+        long aheadNanos = Math.max(setBackNanos, skew.skewNanos());
+        VersionRepair repair = new VersionRepair(local, signer, aheadNanos / 1_000_000);
+        Map<Hash, Lifetime> lifetimes =
+                expiries().size() == 0 ? new LinkedHashMap<>() : batchWriter().lifetimesAhead();
+        KeyEnds expiries = expiries();
+        local.state(repair.of(local.state()));
+        home = repair.of(home);
+        local.clock().reset(Math.max(VersionRepair.last(local.state()), VersionRepair.last(home)));
+        setBackNanos = 0;
+        if (!lifetimes.isEmpty()) {
+            batchWriter().rewriteRecords(lifetimes);
+        }
+        repair.dropped().forEach(entry -> dropped(entry, repair.copy(entry), expiries));
+        gossip.expedite();
+        return true;
+    }
+
+    private void dropped(Entry entry, Entry copy, KeyEnds expiries) {
+        if (!copy.isByOwnerOfKey()) {
+            extension.dropped(entry);
+        } else if (expiries.endMillis(entry) == 0
+                && !expiries.isAsOwner(entry)) { // a copy of an expiring entry would never expire
+            if (awaited == null) {
+                awaited = new AwaitedCorrections(local, signer);
+            }
+            awaited.add(entry.owner(), copy);
+        }
+    }
+
+    /** Rewrites the dropped entries of members that failed or left before correcting them. */
+    void adoptAbandoned() {
+        if (awaited != null) {
+            awaited.adoptAbandoned(this);
+        }
+    }
+
+    Outcome rejected(Refusal reason) {
+        local.observe(new Event.WriteRefused(reason));
+        return new Outcome.Refused(reason);
+    }
+}

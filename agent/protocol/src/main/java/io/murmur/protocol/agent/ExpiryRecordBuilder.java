@@ -1,0 +1,108 @@
+package io.murmur.protocol.agent;
+
+import io.murmur.protocol.ending.EndNote;
+import io.murmur.protocol.ending.EndNote.Fields;
+import io.murmur.protocol.ending.Lifetime;
+import io.murmur.protocol.gossip.PublicKeyContent;
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Signer;
+import io.murmur.protocol.merkle.Domain;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.state.Version;
+import io.murmur.protocol.state.Writer;
+import io.murmur.protocol.wire.Bytes;
+
+/**
+ * Builds expiring entries and their expiry records.
+ *
+ * <p>The tombstone of a short-lived entry reuses the entry's version and wins on content hash alone, so it can never
+ * supersede a newer write. The watermark passes that version after one retention period. A longer-lived entry therefore
+ * gets a tombstone versioned at its expiry time, which is applied only once all earlier writes are known.
+ */
+final class ExpiryRecordBuilder {
+    private final AgentContext local;
+    private final Signer signer;
+    private final long retentionMillis;
+
+    ExpiryRecordBuilder(AgentContext local, Signer signer, long retentionNanos) {
+        this.local = local;
+        this.signer = signer;
+        this.retentionMillis = retentionNanos / 1_000_000;
+    }
+
+    /**
+     * Returns the sealed entry for a draft. A short-lived entry gets a version at which its tombstone supersedes it.
+     */
+    Entry entry(EntryDraft draft) {
+        Hasher hasher = local.tools().hasher();
+        byte[] key = draft.key().toArray();
+        while (true) { // succeeds for half of all versions
+            Origin origin = origin(draft.scope());
+            Entry entry = draft.at(origin, hasher);
+            if (!isShortLived(draft.lifetime())
+                    || Entry.tombstone(origin, key, hasher).supersedes(entry)) {
+                return signer.sealed(entry);
+            }
+        }
+    }
+
+    private boolean isShortLived(Lifetime lifetime) {
+        return lifetime.millis() > 0 && lifetime.millis() <= retentionMillis / 2;
+    }
+
+    /** Returns the expiry record for an entry that is being written now. */
+    Entry expiryRecord(Entry entry, Lifetime lifetime) {
+        long expiry = lifetime.millis() == 0 ? 0 : local.nowMillis() + lifetime.millis();
+        boolean reusesVersion = isShortLived(lifetime)
+                && Entry.tombstone(
+                                new Origin(entry.version(), entry.owner(), entry.scope()),
+                                entry.keyBytes(),
+                                local.tools().hasher())
+                        .supersedes(entry);
+        long deletion =
+                reusesVersion ? 0 : Version.of(expiry == 0 ? local.nowMillis() + retentionMillis / 2 : expiry, 0);
+        return expiryRecord(entry, new Fields(entry.version(), lifetime.asOwner(), expiry, deletion));
+    }
+
+    /** Returns the tombstone for an obsolete expiry record. */
+    Entry tombstone(Entry expiryRecord) {
+        return signer.sealed(Entry.tombstone(
+                origin(expiryRecord.scope()),
+                expiryRecord.keyBytes(),
+                local.tools().hasher()));
+    }
+
+    private Entry expiryRecord(Entry entry, Fields fields) {
+        Hasher hasher = local.tools().hasher();
+        byte[] key = EndNote.key(self(hasher), entry.key());
+        byte[] keySeal = sealOfTombstone(entry.keyBytes(), fields.deletion(), entry.version(), entry.scope());
+        while (true) {
+            Origin origin = origin(entry.scope());
+            byte[] recordSeal = sealOfTombstone(key, fields.deletion(), origin.version(), entry.scope());
+            Entry expiryRecord = EndNote.write(origin, key, fields, keySeal, recordSeal, hasher);
+            if (expiryRecord != null) {
+                return signer.sealed(expiryRecord);
+            }
+        }
+    }
+
+    private byte[] sealOfTombstone(byte[] key, long deletion, long fallback, Scope scope) {
+        Origin origin = new Origin(deletion == 0 ? fallback : deletion, local.id(), scope);
+        return signer.seal(Entry.tombstone(origin, key, local.tools().hasher()).contentHash());
+    }
+
+    private Origin origin(Scope scope) {
+        return new Origin(local.clock().tick(local.wallNanos()), local.id(), scope);
+    }
+
+    /** Returns this agent's identity as owned keys encode it. Without a key pair, only the id is set. */
+    private Writer self(Hasher hasher) {
+        Bytes key = local.content(PublicKeyContent.of(local.id()));
+        return key == null
+                ? new Writer(local.id(), 0)
+                : Writer.of(hasher.hash(Domain.IDENTITY, key.toArray(), 0, key.length()));
+    }
+}

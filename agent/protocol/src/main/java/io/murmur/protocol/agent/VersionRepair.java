@@ -1,0 +1,108 @@
+package io.murmur.protocol.agent;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Signer;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.merkle.Hasher;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Origin;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.state.Version;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Corrects versions that were issued while the clock was ahead. No agent with a correct clock has accepted them yet.
+ * Uncorrected, they would later supersede every write made in the meantime.
+ *
+ * <p>Only versions beyond the drift limit are corrected. The others may have spread already, and will soon be in the
+ * past.
+ */
+final class VersionRepair {
+    private final AgentContext local;
+    private final Signer signer;
+    private final long aheadMillis;
+    private final long nowMillis;
+    private final List<Entry> dropped = new ArrayList<>();
+
+    /**
+     * @param aheadMillis how far ahead the clock was, or 0 if unknown, as after a restart; the highest version is then
+     *     mapped to the current time
+     */
+    VersionRepair(AgentContext local, Signer signer, long aheadMillis) {
+        this.local = local;
+        this.signer = signer;
+        this.nowMillis = local.nowMillis();
+        this.aheadMillis =
+                aheadMillis > 0 ? aheadMillis : Version.millis(local.clock().last()) - nowMillis;
+    }
+
+    /**
+     * Returns the state with corrected versions. Drops the entries of other live members, which correct their own, and
+     * entries under keys that this agent may not write.
+     */
+    State of(State state) {
+        List<Entry> ahead = new ArrayList<>();
+        state.trie().forEach(entry -> {
+            if (!local.clock().accepts(entry.version(), local.wallNanos())) {
+                ahead.add(entry);
+            }
+        });
+        if (ahead.isEmpty()) {
+            return state;
+        }
+        List<Hash> keys = ahead.stream().map(Entry::key).toList();
+        ahead.sort(Comparator.comparingLong(Entry::version));
+        List<Entry> rewritten = new ArrayList<>();
+        long last = state.watermark();
+        for (Entry entry : ahead) {
+            Entry own = copy(entry, Math.max(last + 1, corrected(entry)));
+            if (!own.isByOwnerOfKey() || (entry.owner() != local.id() && isLive(local, entry.owner()))) {
+                dropped.add(entry);
+            } else {
+                last = own.version();
+                rewritten.add(signer.sealed(own));
+            }
+        }
+        return state.without(keys).apply(rewritten);
+    }
+
+    /** Returns the entries that {@link #of} dropped. */
+    List<Entry> dropped() {
+        return dropped;
+    }
+
+    /** Returns an unsealed copy with this agent as its owner and a corrected version. */
+    Entry copy(Entry entry) {
+        return copy(entry, corrected(entry));
+    }
+
+    private long corrected(Entry entry) {
+        return Version.of(Math.clamp(Version.millis(entry.version()) - aheadMillis, 0, nowMillis), 0);
+    }
+
+    static boolean isLive(AgentContext local, long owner) {
+        Member member = local.roster().find(owner);
+        return member != null && member.status().live();
+    }
+
+    private Entry copy(Entry entry, long version) {
+        Hasher hasher = local.tools().hasher();
+        Origin origin = new Origin(version, local.id(), entry.scope());
+        return switch (entry.kind()) {
+            case INLINE -> Entry.put(origin, entry.keyBytes(), entry.value(), hasher);
+            case REFERENCE ->
+                Entry.reference(origin, entry.keyBytes(), entry.reference(), entry.referenceBytes(), hasher);
+            case TOMBSTONE -> Entry.tombstone(origin, entry.keyBytes(), hasher);
+        };
+    }
+
+    /** Returns the highest version in a state. */
+    static long last(State state) {
+        long[] last = {state.watermark()};
+        state.trie().forEach(entry -> last[0] = Math.max(last[0], entry.version()));
+        return last[0];
+    }
+}

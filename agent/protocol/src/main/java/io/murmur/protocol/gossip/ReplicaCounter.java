@@ -1,0 +1,151 @@
+package io.murmur.protocol.gossip;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.merkle.Hash;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.state.Entry;
+import io.murmur.protocol.state.Kind;
+import io.murmur.protocol.state.Scope;
+import io.murmur.protocol.wire.Bytes;
+import io.murmur.protocol.wire.Message;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Counts the replicas of an entry; a newer entry for the same key also counts. A peer is counted only on evidence: a
+ * matching root, or the tail of the entry's encoding, which is requested like any other fragment. For a large value the
+ * peer must also return the tail of the value.
+ */
+public final class ReplicaCounter {
+    /** The maximum number of entries tracked at once. The oldest is evicted. */
+    private static final int OPEN_MAX = 256;
+    /** The maximum number of peers queried per call. */
+    private static final int QUERIES_MAX = 8;
+    /**
+     * The length of the tail that a peer must return. It includes part of the owner's signature, if any, and so
+     * distinguishes two entries of the same version.
+     */
+    private static final int TAIL_BYTES = 32;
+
+    private static final int DRAWS_MAX = 64;
+
+    private final AgentContext local;
+    private final List<Tally> open = new ArrayList<>();
+
+    /**
+     * The confirmations for one entry.
+     *
+     * @param withEntry the peers that have confirmed the entry
+     * @param withValue the peers that have confirmed its large value, if it has one
+     */
+    private record Tally(Entry entry, Set<Long> withEntry, Set<Long> withValue) {
+        boolean hasLargeValue() {
+            return entry.kind() == Kind.REFERENCE;
+        }
+
+        boolean isConfirmedBy(long peer) {
+            return withEntry.contains(peer) && (!hasLargeValue() || withValue.contains(peer));
+        }
+    }
+
+    ReplicaCounter(AgentContext local) {
+        this.local = local;
+    }
+
+    /**
+     * Returns the number of live agents confirmed to have a local write, including this one. Below {@code wanted},
+     * queries more peers; their responses count in the next call.
+     */
+    public int count(Entry entry, int wanted) {
+        Tally tally = track(entry);
+        int known = 1;
+        for (long peer : tally.withEntry) {
+            Member member = local.roster().find(peer);
+            known += member != null && member.status().live() && tally.isConfirmedBy(peer) ? 1 : 0;
+        }
+        query(tally, Math.min(wanted - known, QUERIES_MAX));
+        return known;
+    }
+
+    private Tally track(Entry entry) {
+        for (Tally tally : open) {
+            if (tally.entry.equals(entry)) {
+                return tally;
+            }
+        }
+        if (open.size() >= OPEN_MAX) {
+            open.removeFirst();
+        }
+        Tally tally = new Tally(entry, new LinkedHashSet<>(), new LinkedHashSet<>());
+        open.add(tally);
+        return tally;
+    }
+
+    private void query(Tally tally, int peers) {
+        Set<Long> queried = new LinkedHashSet<>();
+        for (int draw = 0; queried.size() < peers && draw < DRAWS_MAX; draw++) {
+            Member peer = local.randomPeer();
+            if (peer != null && !tally.isConfirmedBy(peer.id()) && queried.add(peer.id())) {
+                query(tally, peer);
+            }
+        }
+    }
+
+    private void query(Tally tally, Member peer) {
+        Entry entry = tally.entry;
+        if (!tally.withEntry.contains(peer.id())) {
+            local.send(peer.address(), new Message.Want(entry.key().prefix(), tailOffset(entry)));
+        }
+        if (tally.hasLargeValue() && !tally.withValue.contains(peer.id())) {
+            local.send(peer.address(), new Message.Fetch(entry.reference(), (int) entry.referenceBytes() - 1));
+        }
+    }
+
+    private static int tailOffset(Entry entry) {
+        return Math.max(1, entry.encodedLength() - TAIL_BYTES);
+    }
+
+    /** Handles a fragment that may confirm an entry. */
+    void confirm(Message.Fragment part, long peer) {
+        for (Tally tally : open) {
+            if (tally.entry.key().prefix() == part.key() && confirms(part, tally.entry)) {
+                tally.withEntry.add(peer);
+            }
+        }
+    }
+
+    private static boolean confirms(Message.Fragment part, Entry entry) {
+        if (part.version() != entry.version()) {
+            return part.version() > entry.version();
+        }
+        byte[] bytes = Fragments.encoded(entry);
+        int at = part.offset();
+        return at == tailOffset(entry)
+                && part.total() == bytes.length
+                && part.part().equals(Bytes.copyOf(bytes, at, bytes.length - at));
+    }
+
+    /** Handles a chunk that may confirm a large value. */
+    void confirm(Message.Chunk part, long peer) {
+        for (Tally tally : open) {
+            if (part.total() > 0
+                    && tally.hasLargeValue()
+                    && tally.entry.reference().equals(part.content())) {
+                tally.withValue.add(peer);
+            }
+        }
+    }
+
+    /** Records a matching root, which confirms every entry in the shared scope. */
+    void agreed(long peer, Scope reach) {
+        for (Tally tally : open) {
+            Hash key = tally.entry.key();
+            Entry stored = local.state().get(key);
+            if (tally.entry.scope().reaches(reach) && stored != null && !tally.entry.supersedes(stored)) {
+                tally.withEntry.add(peer);
+            }
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.murmur.protocol.host;
+
+import io.murmur.protocol.host.Event.ClockChange;
+import java.util.Arrays;
+
+/**
+ * Estimates the skew of the local wall clock from the timestamps in peers' datagrams. It uses the median offset, so one
+ * faulty or Byzantine member cannot shift it. With a single peer, it is unknown which clock is wrong.
+ *
+ * <p>Agents reject versions beyond the drift limit. If the skew exceeds half of that limit, the agent reports it and
+ * follows its peers' time until its own clock recovers. Otherwise one side would ignore the other's writes. With a
+ * single peer, only the agent that is behind follows.
+ */
+public final class ClockSkew {
+    private static final int PEERS_MAX = 16;
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+    /** Samples this much older than the newest one are ignored. */
+    private static final long SAMPLE_AGE_NANOS_MAX = 60_000_000_000L;
+    /**
+     * How long a new estimate must persist before it is used. Datagrams queued during a pause carry stale timestamps.
+     */
+    private static final long CONFIRM_NANOS = 3_000_000_000L;
+
+    private static final long NEVER = Long.MIN_VALUE;
+
+    private final AgentContext local;
+    private final long driftNanosMax;
+    private final Table timestamps = new Table();
+    private final Table versions = new Table();
+    private long wallAheadNanos;
+    private long followedNanos;
+    private long skewNanos;
+    private boolean followed;
+    private long pendingSinceNanos = NEVER;
+
+    /** The latest clock sample of some members, each as an offset from local input time. */
+    private static final class Table {
+        private final long[] members = new long[PEERS_MAX];
+        private final long[] aheadNanos = new long[PEERS_MAX];
+        private final long[] sampledNanos = new long[PEERS_MAX];
+        private int size;
+
+        void put(long member, long ahead, long now) {
+            int slot = 0;
+            int oldest = 0;
+            while (slot < size && members[slot] != member) {
+                oldest = sampledNanos[slot] < sampledNanos[oldest] ? slot : oldest;
+                slot++;
+            }
+            if (slot == PEERS_MAX) {
+                slot = oldest;
+            } else if (slot == size) {
+                size++;
+            }
+            members[slot] = member;
+            aheadNanos[slot] = ahead;
+            sampledNanos[slot] = now;
+        }
+
+        /** Returns how far the local clock is ahead of each recently sampled member, in ascending order. */
+        long[] differences(long ownAheadNanos) {
+            long latest = NEVER;
+            for (int i = 0; i < size; i++) {
+                latest = Math.max(latest, sampledNanos[i]);
+            }
+            long[] differences = new long[size];
+            int count = 0;
+            for (int i = 0; i < size; i++) {
+                if (latest - sampledNanos[i] <= SAMPLE_AGE_NANOS_MAX) {
+                    differences[count++] = ownAheadNanos - aheadNanos[i];
+                }
+            }
+            long[] recent = Arrays.copyOf(differences, count);
+            Arrays.sort(recent);
+            return recent;
+        }
+    }
+
+    ClockSkew(AgentContext local, long driftNanosMax) {
+        this.local = local;
+        this.driftNanosMax = driftNanosMax;
+    }
+
+    /** Records the wall-clock timestamp of a member's datagram. */
+    public void onTimestamp(long member, long millis) {
+        timestamps.put(member, millis * NANOS_PER_MILLI - local.nowNanos(), local.nowNanos());
+        evaluate(false);
+    }
+
+    /** Records a version that is too far in the future: a lower bound on its owner's clock. */
+    public void onFutureVersion(long owner, long millis) {
+        if (timestamps.size == 0) {
+            versions.put(owner, millis * NANOS_PER_MILLI - local.nowNanos(), local.nowNanos());
+            evaluate(false);
+        }
+    }
+
+    /**
+     * Handles a step of the local wall clock, and re-evaluates the skew immediately.
+     *
+     * @param aheadNanos the new offset of the wall clock from input time
+     */
+    public void onStep(long aheadNanos) {
+        wallAheadNanos = aheadNanos;
+        evaluate(true);
+    }
+
+    long wallAheadNanos() {
+        return wallAheadNanos;
+    }
+
+    /** Returns the local wall-clock time, or the peers' time if the local clock is known to be wrong. */
+    long wallNanos() {
+        return local.nowNanos() + wallAheadNanos + followedNanos;
+    }
+
+    /** Returns how far the local wall clock is ahead of the peers': negative if behind, 0 if within tolerance. */
+    public long skewNanos() {
+        return skewNanos;
+    }
+
+    /** Returns whether enough peers have confirmed the time that this agent uses. */
+    public boolean isConfirmed() {
+        return pendingSinceNanos == NEVER && enough(timestamps) && (skewNanos == 0 || followed);
+    }
+
+    /**
+     * Returns whether peers would reject this agent's writes. That happens when only their versions show that the local
+     * clock is behind, which is too little evidence to follow their time.
+     */
+    public boolean tooFarBehind() {
+        return !followed && skewNanos < -driftNanosMax;
+    }
+
+    private boolean enough(Table table) {
+        return table.size >= (table == timestamps ? Math.clamp(local.peers(), 1, 2) : 2);
+    }
+
+    private void evaluate(boolean immediately) {
+        Table table = timestamps.size > 0 ? timestamps : versions;
+        if (!enough(table)) {
+            return;
+        }
+        long[] differences = table.differences(wallAheadNanos);
+        long median = median(differences);
+        boolean off = Math.abs(median) > (skewNanos == 0 ? driftNanosMax / 2 : driftNanosMax * 2 / 5);
+        long found = off ? median : 0;
+        if (Math.abs(found - skewNanos) <= driftNanosMax / 10) {
+            pendingSinceNanos = NEVER;
+            return;
+        }
+        if (pendingSinceNanos == NEVER) {
+            pendingSinceNanos = local.nowNanos();
+        }
+        if (immediately || local.nowNanos() - pendingSinceNanos >= CONFIRM_NANOS) {
+            pendingSinceNanos = NEVER;
+            skewNanos = found;
+            followed = table == timestamps && (found < 0 || differences.length > 1);
+            followedNanos = followed ? -found : 0;
+            local.observe(new Event.ClockChanged(found == 0 ? ClockChange.AGREES : ClockChange.DIFFERS, found));
+        }
+    }
+
+    /**
+     * Returns the median. Of two middle values it picks the one nearer 0, so agreeing with half of the peers suffices.
+     */
+    private static long median(long[] ascending) {
+        long upper = ascending[ascending.length / 2];
+        long lower = ascending[(ascending.length - 1) / 2];
+        return Math.abs(lower) < Math.abs(upper) ? lower : upper;
+    }
+}

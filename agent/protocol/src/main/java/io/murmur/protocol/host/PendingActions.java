@@ -1,0 +1,28 @@
+package io.murmur.protocol.host;
+
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.wire.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The claims and writes that an {@link Extension} has queued. The agent runs them at the end of the input. */
+public final class PendingActions {
+    private final List<Member> claims = new ArrayList<>(1);
+    private final List<Write> entries = new ArrayList<>(1);
+
+    /**
+     * A write by this agent.
+     *
+     * @param value null to delete the key
+     */
+    public record Write(Bytes key, @Nullable Bytes value) {}
+
+    public List<Member> claims() {
+        return claims;
+    }
+
+    public List<Write> entries() {
+        return entries;
+    }
+}

@@ -1,0 +1,110 @@
+package io.murmur.protocol.membership;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.wire.DatagramWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The broadcast queue of membership claims. Each claim is piggybacked on a bounded number of outgoing datagrams (SWIM
+ * §4.1). A newer claim about a member replaces the older one.
+ *
+ * <p>The queue is usually empty, and then allocates nothing.
+ */
+final class ClaimQueue {
+    private final AgentContext local;
+    private List<Claim> claims = List.of();
+    private int cursor;
+    /** A roster known to contain the member of every queued claim, or null. */
+    private @Nullable Roster checked;
+
+    private static final class Claim {
+        final Member member;
+        final long source;
+        int transmits;
+
+        Claim(Member member, long source) {
+            this.member = member;
+            this.source = source;
+        }
+    }
+
+    ClaimQueue(AgentContext local) {
+        this.local = local;
+    }
+
+    void add(Member member, long source) {
+        if (claims.isEmpty()) {
+            claims = new ArrayList<>(2);
+        }
+        claims.removeIf(claim -> claim.member.id() == member.id());
+        claims.add(new Claim(member, source));
+        checked = null;
+    }
+
+    /** Queues a claim again, unless one about that member is already queued. */
+    void requeue(Member member, long source) {
+        for (Claim claim : claims) {
+            if (claim.member.id() == member.id()) {
+                return;
+            }
+        }
+        add(member, source);
+    }
+
+    void clear() {
+        claims = List.of();
+        cursor = 0;
+        checked = null;
+    }
+
+    boolean isEmpty() {
+        return claims.isEmpty();
+    }
+
+    /** Returns whether any claim has not been sent yet. */
+    boolean fresh() {
+        for (int i = claims.size() - 1; i >= 0; i--) {
+            if (claims.get(i).transmits == 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Appends claims round-robin, up to {@code bytesMax}. */
+    void fill(DatagramWriter datagram, int bytesMax) {
+        dropUnlisted();
+        int reserved = datagram.room() - bytesMax;
+        for (int i = 0; i < claims.size(); i++) {
+            Claim claim = claims.get(cursor % claims.size());
+            int before = datagram.room();
+            if (before <= reserved || !datagram.update(claim.member, claim.source)) {
+                return;
+            }
+            claim.transmits++;
+            cursor = (cursor + 1) % claims.size();
+        }
+    }
+
+    /** Drops claims about members that are no longer in the roster, because they are now in another group. */
+    @SuppressWarnings("ReferenceEquality") // rosters are immutable
+    private void dropUnlisted() {
+        if (!claims.isEmpty() && checked != local.roster()) {
+            checked = local.roster();
+            claims.removeIf(claim -> local.roster().find(claim.member.id()) == null);
+        }
+    }
+
+    /** Drops the claims that have been sent {@code transmitsMax} times. */
+    void drop(int transmitsMax) {
+        claims.removeIf(claim -> claim.transmits >= transmitsMax);
+        if (claims.isEmpty()) {
+            claims = List.of();
+            checked = null;
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.murmur.protocol.membership;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Event;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.wire.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks members that died or left, until they are forgotten. A dead member may only be partitioned, and may have
+ * entries that no other agent has, so tombstones are not collected while one is remembered. New members must wait for
+ * it too, so every ping carries some of the dead, round-robin.
+ *
+ * <p>A claim about a dead member carries the time of death, in Unix milliseconds, in its source field, so that all
+ * members forget it at the same time. An id is unlikely to be mistaken for such a time: a random one falls within a day
+ * of now once in 10^11 claims.
+ */
+final class DepartedMembers {
+    /** The maximum number of dead members per ping. */
+    private static final int PIGGYBACKED_MAX = 8;
+
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
+    private final AgentContext local;
+    private final List<Gone> all = new ArrayList<>(1);
+    private int next;
+
+    private record Gone(long id, long sinceMillis) {}
+
+    DepartedMembers(AgentContext local) {
+        this.local = local;
+    }
+
+    /** Returns whether a claim reports a death recent enough to be remembered. */
+    static boolean isRecentDeath(Member claimed, long source, long nowMillis, MembershipSettings settings) {
+        return claimed.status() == Status.DEAD
+                && Math.abs(nowMillis - source) < settings.forgetNanos() / NANOS_PER_MILLI;
+    }
+
+    /**
+     * Returns the source field to forward a claim with. For a dead member it is the time of death, or now if unknown.
+     */
+    static long source(Member claimed, long source, long nowMillis, MembershipSettings settings) {
+        if (claimed.status() != Status.DEAD) {
+            return source;
+        }
+        return isRecentDeath(claimed, source, nowMillis, settings) ? Math.min(source, nowMillis) : nowMillis;
+    }
+
+    /**
+     * Records a claim that was just applied.
+     *
+     * @param source the source field that it is forwarded with
+     */
+    void onClaim(Member member, long source) {
+        all.removeIf(gone -> gone.id == member.id());
+        if (!member.status().live()) {
+            all.add(new Gone(member.id(), member.status() == Status.DEAD ? source : local.nowMillis()));
+        }
+    }
+
+    /**
+     * Piggybacks the next few dead members.
+     *
+     * @param sink appends a claim, and returns false if it does not fit
+     */
+    void piggyback(Predicate<Message> sink) {
+        int appended = 0;
+        for (int i = 0;
+                i < all.size() && appended < PIGGYBACKED_MAX && local.roster().dead() > 0;
+                i++) {
+            next = next >= all.size() ? 0 : next;
+            Gone gone = all.get(next);
+            Member dead = dead(gone);
+            if (dead != null && !sink.test(new Message.Update(dead, gone.sinceMillis))) {
+                return;
+            }
+            appended += dead == null ? 0 : 1;
+            next++;
+        }
+    }
+
+    /** Returns the dead members, excluding those that left. */
+    List<Departure> dead() {
+        List<Departure> dead = new ArrayList<>();
+        for (Gone gone : all) {
+            Member member = dead(gone);
+            if (member != null) {
+                dead.add(new Departure(member, gone.sinceMillis));
+            }
+        }
+        return dead;
+    }
+
+    private @Nullable Member dead(Gone gone) {
+        Member member = local.roster().find(gone.id);
+        return member != null && member.status() == Status.DEAD ? member : null;
+    }
+
+    /** Removes members that departed more than {@code forgetNanos} ago. */
+    void forget(long forgetNanos) {
+        long before = local.nowMillis() - forgetNanos / NANOS_PER_MILLI;
+        all.removeIf(gone -> {
+            boolean old = gone.sinceMillis <= before;
+            if (old) {
+                Member known = local.roster().find(gone.id);
+                local.forget(gone.id);
+                local.observe(new Event.MemberForgotten(gone.id, known == null ? "" : known.name()));
+            }
+            return old;
+        });
+    }
+}

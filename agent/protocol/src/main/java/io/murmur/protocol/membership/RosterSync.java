@@ -1,0 +1,99 @@
+package io.murmur.protocol.membership;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Reply;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.roster.Sums;
+import io.murmur.protocol.wire.DatagramReader;
+import io.murmur.protocol.wire.Message;
+import java.util.function.Predicate;
+
+/** Anti-entropy for membership: compares rosters by bucket checksums, and sends the members that a peer may lack. */
+public final class RosterSync {
+    /** The maximum number of members in one response. */
+    private static final int KNOWN_MAX = 4_096;
+
+    /** The maximum number of members sent to a joining agent that is not yet in this group. */
+    private static final int FIRST_KNOWN_MAX = 24;
+
+    private final AgentContext local;
+    private final MembershipSettings settings;
+    private final ClaimQueue claims;
+    private long comparedNanos = Long.MIN_VALUE / 2;
+
+    RosterSync(AgentContext local, MembershipSettings settings, ClaimQueue claims) {
+        this.local = local;
+        this.settings = settings;
+        this.claims = claims;
+    }
+
+    /**
+     * Starts a comparison with a sender whose roster digest differs. Also notifies it if it is not alive in this
+     * roster.
+     */
+    public void differs(DatagramReader header, Reply reply) {
+        Member sender = local.roster().find(header.sender());
+        if (sender != null && sender.status() != Status.ALIVE) {
+            reply.say(new Message.Update(sender, local.id()));
+        }
+        if (local.nowNanos() - comparedNanos >= compareNanos()) {
+            comparedNanos = local.nowNanos();
+            reply.say(new Message.Rosters(false, local.roster().sums(bits())));
+        }
+    }
+
+    /**
+     * Returns the minimum time between comparisons. It is longer while claims are in flight, when rosters always
+     * differ.
+     */
+    private long compareNanos() {
+        return claims.isEmpty() ? settings.probeTimeoutNanos() / 2 : settings.probeIntervalNanos();
+    }
+
+    /** Handles a peer's checksums, and responds with the members of the buckets that differ. */
+    public void compare(Message.Rosters message, Reply reply) {
+        int bits = message.sums().bits();
+        Sums mine = local.roster().sums(bits);
+        sendMembers(
+                reply,
+                member -> {
+                    int bucket = Roster.bucket(member.id(), bits);
+                    return mine.at(bucket) != message.sums().at(bucket);
+                },
+                KNOWN_MAX);
+        if (!message.response()) {
+            reply.say(new Message.Rosters(true, mine));
+        }
+    }
+
+    /** Sends a joining group member the full roster, and any other agent a few live members. */
+    void introduce(boolean sameGroup, Reply reply) {
+        if (sameGroup) {
+            sendMembers(reply, member -> true, KNOWN_MAX);
+        } else {
+            sendMembers(reply, member -> member.status().live(), FIRST_KNOWN_MAX);
+        }
+    }
+
+    /** Sends up to {@code limit} matching members, starting at a random slot. */
+    private void sendMembers(Reply reply, Predicate<Member> filter, int limit) {
+        Roster roster = local.roster();
+        int slots = roster.places();
+        int first = local.random().nextInt(slots);
+        int sent = 0;
+        for (int i = 0; i < slots && sent < limit && !reply.exhausted(); i++) {
+            Member member = roster.at((first + i) % slots);
+            if (member != null && filter.test(member)) {
+                reply.say(new Message.Known(member));
+                sent++;
+            }
+        }
+    }
+
+    private int bits() {
+        int quarter = Math.max(1, local.roster().live() / 4);
+        return Math.min(Sums.BITS_MAX, 32 - Integer.numberOfLeadingZeros(quarter) - 1);
+    }
+}

@@ -1,0 +1,144 @@
+package io.murmur.protocol.gossip;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.protocol.host.AgentContext;
+import io.murmur.protocol.host.Allowance;
+import io.murmur.protocol.host.SeededRandom;
+import io.murmur.protocol.host.Toolkit;
+import io.murmur.protocol.roster.Address;
+import io.murmur.protocol.roster.Member;
+import io.murmur.protocol.roster.Roster;
+import io.murmur.protocol.roster.Status;
+import io.murmur.protocol.state.HybridClock;
+import io.murmur.protocol.state.Limits;
+import io.murmur.protocol.state.State;
+import io.murmur.protocol.testing.RecordingHost;
+import io.murmur.protocol.testing.Tools;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Checks which peers agent 100 selects among members 0 to 100. */
+class PeerSelectorTest {
+    private static final int PEERS = 100;
+
+    private final PeerSelector contacts = contacts(PEERS);
+
+    private static PeerSelector contacts(int peers) {
+        Toolkit tools = Tools.plain(entry -> true);
+        List<Member> all = LongStream.rangeClosed(0, peers)
+                .mapToObj(id -> new Member(id, new Address(0, id, 1), 0, Status.ALIVE, ""))
+                .toList();
+        AgentContext local = new AgentContext(
+                peers,
+                new RecordingHost(),
+                tools,
+                new SeededRandom(5),
+                new Allowance(1, 1),
+                Roster.of(all),
+                State.empty(Limits.DEFAULT),
+                new HybridClock(0, 0));
+        return new PeerSelector(local, GossipSettings.lan(), 256);
+    }
+
+    private static int[] chosen(PeerSelector contacts, int peers, int rounds, int count) {
+        int[] times = new int[peers + 1];
+        @Nullable Member[] into = new Member[count];
+        for (int i = 0; i < rounds; i++) {
+            int found = contacts.choose(into, count);
+            assertEquals(count, found);
+            for (Member member : into) {
+                assertNotNull(member);
+                times[(int) member.id()]++;
+            }
+            assertEquals(count, Arrays.stream(into).distinct().count());
+        }
+        assertEquals(0, times[peers], "never itself");
+        return times;
+    }
+
+    @Test
+    void selectionIsUniformWithoutStatistics() {
+        int[] times = chosen(contacts, PEERS, 20_000, 3);
+        for (int peer = 0; peer < PEERS; peer++) {
+            assertEquals(600, times[peer], 120, "peer " + peer);
+        }
+    }
+
+    @Test
+    void selectsEveryPeerOfASmallSwarm() {
+        chosen(contacts(5), 5, 500, 5);
+    }
+
+    /** Otherwise the slowest peers would never be contacted, and the gossip graph could split. */
+    @Test
+    void thePreferenceLeavesAUniformFloor() {
+        for (long peer = 0; peer < PEERS; peer++) {
+            for (int i = 0; i < 60; i++) {
+                contacts.onResponse(peer, (peer + 1) * 300_000);
+            }
+        }
+        int[] times = chosen(contacts, PEERS, 20_000, 3);
+        int fast = Arrays.stream(times, 0, 50).sum();
+        int slow = Arrays.stream(times, 50, PEERS).sum();
+        assertTrue(fast > 1.3 * slow, fast + " fast, " + slow + " slow");
+        double floor = 600 * GossipSettings.lan().uniformShare();
+        for (int peer = 0; peer < PEERS; peer++) {
+            assertTrue(times[peer] >= 0.8 * floor, "peer " + peer + " was met " + times[peer] + " times");
+        }
+    }
+
+    @Test
+    void unresponsivePeersAreSelectedLessOften() {
+        for (int i = 0; i < 20; i++) {
+            for (long peer = 0; peer < PEERS; peer++) {
+                contacts.onResponse(peer, 500_000);
+            }
+            for (long peer = 0; peer < 10; peer++) {
+                contacts.onTimeout(peer, 500_000);
+            }
+        }
+        int[] times = chosen(contacts, PEERS, 20_000, 3);
+        double silent = Arrays.stream(times, 0, 10).average().orElseThrow();
+        double others = Arrays.stream(times, 10, PEERS).average().orElseThrow();
+        assertTrue(silent < 0.75 * others, silent + " against " + others);
+    }
+
+    /** One slow response raises the estimate. It takes several fast ones to lower it. */
+    @Test
+    void theRoundTripEstimateRisesAtOnceAndDecaysGradually() {
+        PeerTable table = new PeerTable(256);
+        assertEquals(0, table.roundTripNanos());
+        table.onResponse(1, 1_000_000);
+        table.onResponse(2, 80_000_000);
+        assertEquals(80_000_000, table.roundTripNanos());
+        table.onResponse(3, 1_000_000);
+        assertTrue(table.roundTripNanos() > 40_000_000, table.roundTripNanos() + " ns after one fast response");
+        for (int i = 0; i < 30; i++) {
+            table.onResponse(3, 1_000_000);
+        }
+        assertTrue(table.roundTripNanos() < 1_100_000, table.roundTripNanos() + " ns after many");
+    }
+
+    @Test
+    void aTimeoutCountsAsARoundTripOfThatLength() {
+        contacts.onResponse(1, 500_000);
+        contacts.onTimeout(2, 150_000_000);
+        assertEquals(150_000_000, contacts.roundTripNanos());
+    }
+
+    /** Zero is a valid id. */
+    @Test
+    void anUnknownPeerHasANeutralCostWhateverItsId() {
+        PeerTable table = new PeerTable(256);
+        assertEquals(table.cost(1), table.cost(0));
+        table.onResponse(0, 1_000_000);
+        table.onResponse(1, 1_000_000);
+        assertEquals(table.cost(1), table.cost(0));
+    }
+}
