@@ -13,7 +13,7 @@
 
   <artifactId>murmur-telemetry</artifactId>
   <name>Murmur :: telemetry</name>
-  <description>Kernel events become OpenTelemetry signals, written once for both hosts.</description>
+  <description>Turns kernel events into OpenTelemetry signals, for the agent and the simulator.</description>
 
   <dependencies>
     <dependency>
@@ -36,7 +36,7 @@
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-otlp</artifactId>
     </dependency>
-    <!-- Says what a receiver answered. -->
+    <!-- Exposes the HTTP status of a failed export. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-exporter-common</artifactId>

@@ -1,4 +1,4 @@
-# A Prometheus for a swarm on this machine: reads the Collector, records and alerts by the rules of the registry.
+# A Prometheus for a swarm on this machine. It scrapes the Collector and evaluates Murmur's recording and alerting rules.
 #
 #   prometheus --config.file=prometheus.yaml --enable-feature=exemplar-storage
 global:
@@ -9,17 +9,17 @@ rule_files:
   - ../../../telemetry-schema/rules/murmur.rules.yaml
 
 scrape_configs:
-  # Every agent, and the metrics of their spans. The Collector names them; without honor_labels all would be its own.
+  # The agents' metrics and span metrics. Without honor_labels, every series would get the Collector's job and instance.
   - job_name: swarm
     honor_labels: true
     static_configs:
       - targets: ["127.0.0.1:8889"]
-  # The Collector itself: what it took, refused and passed on.
+  # The Collector's internal metrics: signals accepted, rejected and exported.
   - job_name: collector
     static_configs:
       - targets: ["127.0.0.1:8888"]
-  # Agents that serve their metrics themselves (`telemetry.prometheus`), where there are any: named in agents.yaml beside
-  # this file, which may come and change while Prometheus runs. One line does:
+  # Agents that serve their own metrics (`telemetry.prometheus`), if any. List them in agents.yaml in this directory, which
+  # you can create or edit while Prometheus runs:
   #
   #   - targets: ["127.0.0.1:9464", "127.0.0.1:9465"]
   - job_name: murmur

@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What one event costs: counted, counted and measured, and as a span that is not or is recorded. */
+/** Measures the cost of one event: counted only, with histograms, and with an unsampled or sampled span. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -45,11 +45,11 @@ public class TelemetryBench {
     private final Tally tally = new Tally();
     private final Telemetry off = Telemetry.of(sdk, SpanPolicy.off(), 1);
     private final Telemetry all = Telemetry.of(sdk, SpanPolicy.all(), 1);
-    private final TraceAdmission follower = new TraceAdmission(FollowSettings.NONE, tally);
+    private final TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, tally);
     private final Spans unsampled = new Spans(sdk.getTracer("bench"), SpanPolicy.share(1e-12), 1);
     private final Event traced = new Event.EntryApplied(
             EventSamples.entry(3, 6), 9, 4, 1_000_000, new CreationContext(1, 2, 3, CreationContext.SAMPLED, 4));
-    /** The kinds that make up nearly all events of a run, in about its proportions. */
+    /** The event types that dominate a run, in roughly their real proportions. */
     private final Event[] events = new Event[MASK + 1];
 
     private int next;
@@ -88,12 +88,12 @@ public class TelemetryBench {
 
     @Benchmark
     public Object unsampledSpan() {
-        return unsampled.record(7, next, event(), follower);
+        return unsampled.record(7, next, event(), admission);
     }
 
     @Benchmark
     public Object contextNotFollowed() {
-        return unsampled.record(7, next++, traced, follower);
+        return unsampled.record(7, next++, traced, admission);
     }
 
     @Benchmark

@@ -2,10 +2,9 @@ package io.murmur.telemetry;
 
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
-import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.telemetry.metric.LedgerGauges;
-import io.murmur.telemetry.vocabulary.Build;
+import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.DoubleHistogram;
@@ -24,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The metrics and spans of an agent's ledger. Only an agent with the ledger has them. For any thread. */
+/** Records the metrics and spans of an agent's ledger. Exists only if the ledger is enabled. Thread-safe. */
 public final class LedgerSignals {
     private static final Pattern TRACEPARENT = Pattern.compile("00-(\\p{XDigit}{32})-(\\p{XDigit}{16})-01");
     private static final List<Double> SECONDS = List.of(.001, .0025, .005, .01, .025, .1, .25, 1., 5.);
@@ -40,23 +39,21 @@ public final class LedgerSignals {
     private final LongCounter repairs;
 
     /**
-     * Work on an entry of a shard's log, which has just ended.
+     * A step in processing a shard's log entry that has just finished.
      *
-     * @param traceparents those of the traced requests in the entry
+     * @param traceparents the contexts of the traced requests in the entry
      */
     public record Work(int shard, long index, long nanos, List<String> traceparents) {}
 
-    /** @param traces whether spans are recorded */
+    /**
+     * Creates the instruments.
+     *
+     * @param traces whether to record spans
+     */
     public LedgerSignals(OpenTelemetry openTelemetry, boolean traces) {
         this.traces = traces;
-        meter = openTelemetry
-                .meterBuilder(Build.SCOPE)
-                .setSchemaUrl(MurmurSchema.URL)
-                .build();
-        tracer = openTelemetry
-                .tracerBuilder(Build.SCOPE)
-                .setSchemaUrl(MurmurSchema.URL)
-                .build();
+        meter = Instrumentation.meter(openTelemetry);
+        tracer = Instrumentation.tracer(openTelemetry);
         requests = MurmurMetrics.ledgerRequestDuration(meter)
                 .setExplicitBucketBoundariesAdvice(SECONDS)
                 .build();
@@ -68,48 +65,48 @@ public final class LedgerSignals {
         repairs = MurmurMetrics.ledgerRepairs(meter).build();
     }
 
-    /** Tells the gauges until the result is closed. */
+    /** Registers the ledger's gauges. Closing the result unregisters them. */
     public LedgerGauges follow(Supplier<LedgerGauges.Reading> now) {
         return new LedgerGauges(meter, now);
     }
 
-    /** Returns the W3C {@code traceparent} of this thread's span. Empty if that span is not recorded. */
+    /** Returns the W3C {@code traceparent} of the current span, or an empty string if the span is not sampled. */
     public String traceparent() {
         SpanContext span = Span.current().getSpanContext();
         return span.isSampled() ? "00-" + span.getTraceId() + "-" + span.getSpanId() + "-01" : "";
     }
 
-    /** Notes a request that has ended. The error is empty if it was answered. */
+    /** Records a finished request. {@code error} is empty on success. */
     public void requested(long nanos, String error) {
         requests.record(
                 nanos / NANOS_PER_SECOND,
                 error.isEmpty() ? Attributes.empty() : Attributes.of(MurmurAttributes.ERROR_TYPE, error));
     }
 
-    /** Notes that a replica has learnt of a new leader. */
+    /** Records that a replica has learned of a new leader. */
     public void leaderChanged(int shard) {
         leaders.add(1, LedgerGauges.of(shard));
-        moves.add(0, LedgerGauges.of(shard)); // an increase needs a point before the first move
+        moves.add(0, LedgerGauges.of(shard)); // increase() needs a sample before the first move
         repairs.add(0, LedgerGauges.of(shard));
     }
 
-    /** Notes that the leader has given a replica to another agent. */
+    /** Records that the leader has moved a replica to another agent. */
     public void moved(int shard) {
         moves.add(1, LedgerGauges.of(shard));
     }
 
-    /** Notes that a replica has found a defect in its files. */
+    /** Records that a replica has found corruption in its files. */
     public void repaired(int shard) {
         repairs.add(1, LedgerGauges.of(shard));
     }
 
-    /** Notes that the leader has replicated an entry. */
+    /** Records that the leader has replicated an entry. */
     public void committed(Work work) {
         commits.record(work.nanos / NANOS_PER_SECOND, LedgerGauges.of(work.shard));
         trace(work, () -> MurmurSpans.ledgerReplicateInternal(tracer, work.index, work.shard));
     }
 
-    /** Notes that a replica has applied an entry. */
+    /** Records that a replica has applied an entry. */
     public void applied(Work work) {
         trace(work, () -> MurmurSpans.ledgerApplyInternal(tracer, work.index, work.shard));
     }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Tells what the agents of the swarm are seen to do together: an event when a pattern begins, and a gauge while it lasts. */
+/** Reports swarm-wide behaviour patterns: a log event when one starts, and a gauge while it lasts. */
 final class PatternSignals implements AutoCloseable {
     static final int SERIES = PatternKind.values().length;
 
@@ -28,14 +28,14 @@ final class PatternSignals implements AutoCloseable {
 
     PatternSignals(Meter meter, Logger logger) {
         this.logger = logger;
-        this.gauge = MurmurMetrics.swarmPatterns(meter).buildWithCallback(this::tell);
+        this.gauge = MurmurMetrics.swarmPatterns(meter).buildWithCallback(this::observe);
     }
 
-    void follows(Supplier<List<Pattern>> now) {
-        current = now;
+    void setSource(Supplier<List<Pattern>> source) {
+        current = source;
     }
 
-    void began(long nowNanos, Pattern pattern) {
+    void emitDetected(long nowNanos, Pattern pattern) {
         LogRecordBuilder event = MurmurEvents.swarmPattern(logger, pattern.agents(), kind(pattern.kind()))
                 .setTimestamp(nowNanos, TimeUnit.NANOSECONDS)
                 .setSeverity(Severity.INFO);
@@ -45,10 +45,10 @@ final class PatternSignals implements AutoCloseable {
         event.emit();
     }
 
-    private void tell(ObservableLongMeasurement to) {
+    private void observe(ObservableLongMeasurement measurement) {
         Map<PatternKind, Integer> counts = new EnumMap<>(PatternKind.class);
         current.get().forEach(pattern -> counts.merge(pattern.kind(), 1, Integer::sum));
-        counts.forEach((kind, count) -> to.record(
+        counts.forEach((kind, count) -> measurement.record(
                 count, Attributes.of(MurmurAttributes.PATTERN_KIND, kind(kind).value())));
     }
 

@@ -3,17 +3,16 @@ package io.murmur.telemetry;
 import io.murmur.protocol.wire.CreationContext;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
-import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.telemetry.export.Pipeline;
 import io.murmur.telemetry.metric.EmptyHistograms;
-import io.murmur.telemetry.metric.EmptyHistograms.Blank;
+import io.murmur.telemetry.metric.EmptyHistograms.Placeholder;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.telemetry.trace.TokenBucket;
 import io.murmur.telemetry.trace.TraceAdmission;
-import io.murmur.telemetry.vocabulary.Build;
+import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
@@ -34,9 +33,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the requests that an agent's API answers, by OpenTelemetry's conventions for HTTP servers: measures each, and
- * records as a span those of the policy and those whose trace an application records, within the settings for following.
- * Requests begin on one thread and may end on any.
+ * Instruments an agent's API according to OpenTelemetry's HTTP server conventions. Every request is measured. A request
+ * without a trace context gets a span if the policy samples it. One with a sampled context gets a span within the
+ * limits of {@link FollowSettings}. All requests must start on one thread, but may end on any.
  */
 public final class RequestSignals {
     private static final String SCHEME = "http";
@@ -45,7 +44,7 @@ public final class RequestSignals {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final Set<String> METHODS =
             Set.of("CONNECT", "DELETE", "GET", "HEAD", "OPTIONS", "PATCH", "POST", "PUT", "TRACE");
-    /** As the conventions advise. */
+    /** The bucket boundaries that the conventions recommend. */
     private static final List<Double> SECONDS =
             List.of(.005, .01, .025, .05, .075, .1, .25, .5, .75, 1., 2.5, 5., 7.5, 10.);
 
@@ -53,83 +52,80 @@ public final class RequestSignals {
     private final Tracer tracer;
     private final Telemetry telemetry;
     private final MetricSet set;
-    /** Tells that no request was answered yet; null where it is not known what requests there will be. */
-    private final @Nullable Blank none;
+    /**
+     * The empty series exported until the first successful request. Null with the full metric set, whose series are not
+     * known in advance.
+     */
+    private final @Nullable Placeholder placeholder;
 
     private final long agent;
-    private final SpanPolicy own;
+    private final SpanPolicy policy;
     private final SpanPolicy followed;
     private final TokenBucket bucket;
 
-    /** The signals of the API of one agent that tells all metrics. */
+    /** Creates the instrumentation with the full metric set. */
     public RequestSignals(
-            OpenTelemetry openTelemetry, Telemetry telemetry, long agent, SpanPolicy own, FollowSettings following) {
-        this(openTelemetry, new EmptyHistograms(), MetricSet.ALL, telemetry, agent, own, following);
+            OpenTelemetry openTelemetry, Telemetry telemetry, long agent, SpanPolicy policy, FollowSettings following) {
+        this(openTelemetry, new EmptyHistograms(), MetricSet.ALL, telemetry, agent, policy, following);
     }
 
     /**
-     * The signals of the API of one agent.
+     * Creates the instrumentation.
      *
-     * @param set in the basic one, requests are only counted, and told apart only by how they failed
-     * @param telemetry the agent's, for the writes that requests ask for
-     * @param own which requests that come without a trace become spans
+     * @param set the basic set has no buckets, and distinguishes requests only by error type
+     * @param telemetry the agent's telemetry, which traces the writes that requests cause
+     * @param policy samples the requests that arrive without a trace context
      */
     public RequestSignals(
             Pipeline pipeline,
             MetricSet set,
             Telemetry telemetry,
             long agent,
-            SpanPolicy own,
+            SpanPolicy policy,
             FollowSettings following) {
-        this(pipeline.openTelemetry(), pipeline.blanks(), set, telemetry, agent, own, following);
+        this(pipeline.openTelemetry(), pipeline.emptyHistograms(), set, telemetry, agent, policy, following);
     }
 
     private RequestSignals(
             OpenTelemetry openTelemetry,
-            EmptyHistograms blanks,
+            EmptyHistograms emptyHistograms,
             MetricSet set,
             Telemetry telemetry,
             long agent,
-            SpanPolicy own,
+            SpanPolicy policy,
             FollowSettings following) {
         this.set = set;
-        this.none = set == MetricSet.ALL
+        this.placeholder = set == MetricSet.ALL
                 ? null
-                : blanks.expect(
-                        MurmurMetrics.HTTP_SERVER_REQUEST_DURATION, measured(attributes(OTHER, null)), List.of());
-        Meter meter = openTelemetry
-                .getMeterProvider()
-                .meterBuilder(Build.SCOPE)
-                .setSchemaUrl(MurmurSchema.URL)
-                .build();
+                : emptyHistograms.register(
+                        MurmurMetrics.HTTP_SERVER_REQUEST_DURATION,
+                        metricAttributes(attributes(OTHER, null)),
+                        List.of());
+        Meter meter = Instrumentation.meter(openTelemetry);
         this.durations = MurmurMetrics.httpServerRequestDuration(meter)
                 .setExplicitBucketBoundariesAdvice(set == MetricSet.ALL ? SECONDS : List.of())
                 .build();
-        this.tracer = openTelemetry
-                .getTracerProvider()
-                .tracerBuilder(Build.SCOPE)
-                .setSchemaUrl(MurmurSchema.URL)
-                .build();
+        this.tracer = Instrumentation.tracer(openTelemetry);
         this.telemetry = telemetry;
         this.agent = agent;
-        this.own = own;
+        this.policy = policy;
         this.followed = SpanPolicy.share(following.share());
         this.bucket = new TokenBucket(following.perSecond());
     }
 
     /**
-     * A request came.
+     * Starts measuring a request.
      *
-     * @param method as it was sent
-     * @param path as it was sent; on the span alone
-     * @param query the same; null where there is none
-     * @param route the path as the API declares it, with names for what differs; null where it declares none
+     * @param method the method as received
+     * @param path the path as received; recorded only on the span
+     * @param query the query string as received, or null; recorded only on the span
+     * @param route the matching path template, or null if no route matches
      */
     public Request begin(String method, String path, @Nullable String query, @Nullable String route, Headers headers) {
-        Context asked = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, GETTER);
-        SpanContext application = Span.fromContext(asked).getSpanContext();
+        Context extracted = W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, GETTER);
+        SpanContext application = Span.fromContext(extracted).getSpanContext();
         Attributes attributes = attributes(known(method), route);
-        Span span = records(application) ? start(method, path, query, route, asked) : null;
+        Span span = shouldSample(application) ? startSpan(method, path, query, route, extracted) : null;
         return new Request(attributes, application, span);
     }
 
@@ -147,27 +143,27 @@ public final class RequestSignals {
         return attributes.build();
     }
 
-    private Attributes measured(Attributes answered) {
+    private Attributes metricAttributes(Attributes complete) {
         if (set == MetricSet.ALL) {
-            return answered;
+            return complete;
         }
-        AttributesBuilder kept = answered.toBuilder();
+        AttributesBuilder kept = complete.toBuilder();
         kept.put(MurmurAttributes.HTTP_REQUEST_METHOD, OTHER);
         kept.remove(MurmurAttributes.HTTP_ROUTE);
         kept.remove(MurmurAttributes.HTTP_RESPONSE_STATUS_CODE);
         return kept.build();
     }
 
-    private boolean records(SpanContext application) {
+    private boolean shouldSample(SpanContext application) {
         if (!application.isValid()) {
-            return own.picks(ThreadLocalRandom.current().nextLong());
+            return policy.samples(ThreadLocalRandom.current().nextLong());
         }
         return application.isSampled()
-                && followed.picks(TraceAdmission.traceLow(application))
-                && bucket.take(System.nanoTime());
+                && followed.samples(TraceAdmission.traceLow(application))
+                && bucket.tryAcquire(System.nanoTime());
     }
 
-    private Span start(String method, String path, @Nullable String query, @Nullable String route, Context parent) {
+    private Span startSpan(String method, String path, @Nullable String query, @Nullable String route, Context parent) {
         String known = known(method);
         String verb = known.equals(OTHER) ? "HTTP" : known;
         String title = route == null ? verb : verb + " " + route;
@@ -185,12 +181,12 @@ public final class RequestSignals {
         return builder.startSpan();
     }
 
-    /** A request that is being answered. */
+    /** A request in progress. */
     public final class Request {
         private final Attributes attributes;
         private final SpanContext application;
         private final @Nullable Span span;
-        private final long beganNanos = System.nanoTime();
+        private final long startNanos = System.nanoTime();
 
         private Request(Attributes attributes, SpanContext application, @Nullable Span span) {
             this.attributes = attributes;
@@ -198,27 +194,27 @@ public final class RequestSignals {
             this.span = span;
         }
 
-        /** What is done for the request is done within this context: with its span, if that is recorded. */
+        /** Returns the context in which to handle the request. It contains the request's span, if that is sampled. */
         public Context context() {
             return span == null ? Context.root() : Context.root().with(span);
         }
 
         /**
-         * The context for the write that the request asks for; null where its application records no trace, or the settings
-         * bound it. To be called right before the write, on the agent's thread.
+         * Returns the creation context for the request's write, or null if the caller's trace is unsampled or over the
+         * limits. Call it on the event loop, immediately before the write.
          */
         public @Nullable CreationContext creation(long nowNanos) {
             if (!application.isValid()) {
-                return null; // the ids of what the agent picks itself are derived
+                return null; // traces that the agent samples itself have derived ids
             }
-            return telemetry.begin(span == null ? application : span.getSpanContext(), agent, nowNanos);
+            return telemetry.startWrite(span == null ? application : span.getSpanContext(), agent, nowNanos);
         }
 
         /**
-         * It was answered.
+         * Records the response.
          *
-         * @param failed whether the agent failed to answer. The status does not tell: a probe of an agent that is not ready gets
-         *     503, and that is its answer
+         * @param failed whether the agent failed to serve the request. The status is not enough: 503 is the correct
+         *     response to a readiness probe of an agent that is not ready
          */
         public void end(int status, boolean failed) {
             AttributesBuilder outcome =
@@ -227,13 +223,14 @@ public final class RequestSignals {
                 outcome.put(MurmurAttributes.ERROR_TYPE, String.format(Locale.ROOT, "%d", status));
             }
             Attributes more = outcome.build();
-            Attributes answered = attributes.toBuilder().putAll(more).build();
-            if (none != null && !failed) {
-                none.fill();
+            Attributes complete = attributes.toBuilder().putAll(more).build();
+            if (placeholder != null && !failed) {
+                placeholder.retire();
             }
-            durations.record((System.nanoTime() - beganNanos) / NANOS_PER_SECOND, measured(answered), context());
+            durations.record(
+                    (System.nanoTime() - startNanos) / NANOS_PER_SECOND, metricAttributes(complete), context());
             if (span != null) {
-                span.setAllAttributes(more); // the SDK counts those that a span has twice as dropped
+                span.setAllAttributes(more); // the SDK counts an attribute that is set twice as dropped
                 if (failed) {
                     span.setStatus(StatusCode.ERROR);
                 }
@@ -245,11 +242,14 @@ public final class RequestSignals {
     /** The headers of a request. */
     @FunctionalInterface
     public interface Headers {
-        /** The values of one, a line each. */
+        /** Returns a header's values, one per header line. */
         List<String> values(String name);
     }
 
-    /** A request has one parent or none: which of two would be meant, nobody knows. Other headers are lists, in any number of lines. */
+    /**
+     * Treats a repeated {@code traceparent} as absent, because it is ambiguous. Joins other repeated headers into one
+     * list.
+     */
     private static final TextMapGetter<Headers> GETTER = new TextMapGetter<>() {
         @Override
         public Iterable<String> keys(Headers headers) {

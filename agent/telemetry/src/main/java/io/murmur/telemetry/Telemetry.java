@@ -8,6 +8,7 @@ import io.murmur.protocol.wire.CreationContext;
 import io.murmur.schema.MurmurAttributes.AgentTrouble;
 import io.murmur.schema.MurmurSchema;
 import io.murmur.telemetry.export.Pipeline;
+import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.ApplicationMetrics;
 import io.murmur.telemetry.metric.Buckets;
@@ -18,7 +19,6 @@ import io.murmur.telemetry.metric.Distributions;
 import io.murmur.telemetry.metric.EmptyHistograms;
 import io.murmur.telemetry.metric.Gauges;
 import io.murmur.telemetry.metric.Histograms;
-import io.murmur.telemetry.metric.Holdings;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.metric.PassportGauge;
 import io.murmur.telemetry.metric.SdkHistograms;
@@ -30,6 +30,7 @@ import io.murmur.telemetry.trace.SpanPolicy;
 import io.murmur.telemetry.trace.Spans;
 import io.murmur.telemetry.trace.TraceAdmission;
 import io.murmur.telemetry.vocabulary.Build;
+import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.logs.Logger;
 import io.opentelemetry.api.metrics.Meter;
@@ -45,20 +46,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the events of one thread's agents into signals. It counts and measures each event. It records a span if the
- * policy picks the event, and a log event if something has changed. A host calls it from its {@code observe}. It never
- * blocks, and never throws because of what an event holds.
+ * Turns the kernel events of one thread's agents into signals. Counts and measures every event, records a span if the
+ * policy samples it, and emits a log event for a state change. Hosts call it from {@code observe}. It never blocks, and
+ * no event content makes it throw.
  *
- * <p>One thread calls it. Any thread may collect the counts.
+ * <p>Only one thread may record. Collection and the {@code observe} methods, which register the sources of gauges, are
+ * thread-safe.
  */
 public final class Telemetry implements AutoCloseable {
     private final Tally tally;
-    private final TraceAdmission follower;
+    private final TraceAdmission admission;
     private final QuestionTraces questions = new QuestionTraces();
     private final Distributions distributions;
     private final Shared shared;
 
-    /** What the threads of a host have in common. */
+    /** The instruments that all threads of a host share. */
     private record Shared(
             Counters counters,
             Gauges gauges,
@@ -67,19 +69,15 @@ public final class Telemetry implements AutoCloseable {
             PassportGauge passport,
             PatternSignals patterns,
             Spans spans,
-            Journal journal) {
+            ChangeLogger changeLogger) {
         Shared(OpenTelemetry openTelemetry, MetricSet set, List<Tally> tallies, SpanPolicy policy, long seed) {
-            Tracer tracer = openTelemetry
-                    .getTracerProvider()
-                    .tracerBuilder(Build.SCOPE)
-                    .setSchemaUrl(MurmurSchema.URL)
-                    .build();
+            Tracer tracer = Instrumentation.tracer(openTelemetry);
             Logger logger = openTelemetry
                     .getLogsBridge()
                     .loggerBuilder(Build.SCOPE)
                     .setSchemaUrl(MurmurSchema.URL)
                     .build();
-            Meter meter = meter(openTelemetry);
+            Meter meter = Instrumentation.meter(openTelemetry);
             this(
                     new Counters(meter, set, tallies),
                     new Gauges(meter),
@@ -88,18 +86,18 @@ public final class Telemetry implements AutoCloseable {
                     new PassportGauge(meter),
                     new PatternSignals(meter, logger),
                     new Spans(tracer, policy, seed),
-                    new Journal(logger));
+                    new ChangeLogger(logger));
         }
     }
 
-    private Telemetry(Tally tally, TraceAdmission follower, Histograms histograms, Shared shared) {
+    private Telemetry(Tally tally, TraceAdmission admission, Histograms histograms, Shared shared) {
         this.tally = tally;
-        this.follower = follower;
+        this.admission = admission;
         this.distributions = new Distributions(histograms);
         this.shared = shared;
     }
 
-    /** The most series that these metrics can have, whatever happens: one for each combination of attributes that there is. */
+    /** Returns the upper bound on the number of series: one for each possible combination of attributes. */
     public static int seriesMax() {
         return Cells.COUNT
                 + Gauges.SERIES
@@ -111,43 +109,43 @@ public final class Telemetry implements AutoCloseable {
     }
 
     /**
-     * The telemetry of a host with one thread, through an SDK whose span ids come from {@code DerivedIds}.
+     * Creates the telemetry of a single-threaded host. The SDK must use {@code DerivedIds} as its id generator.
      *
-     * @param policy which operations become spans
-     * @param seed one number for all agents of a swarm: those that differ in it do not find each other's traces
+     * @param policy samples the operations that become spans
+     * @param seed must be equal at all agents of a swarm, or they derive different trace ids
      */
     public static Telemetry of(OpenTelemetry openTelemetry, SpanPolicy policy, long seed) {
         return of(openTelemetry, policy, FollowSettings.NONE, seed);
     }
 
-    /** The same, of a host that also continues traces of others. */
+    /** Creates the telemetry of a single-threaded host that also continues propagated traces. */
     public static Telemetry of(OpenTelemetry openTelemetry, SpanPolicy policy, FollowSettings following, long seed) {
         return of(openTelemetry, new EmptyHistograms(), MetricSet.ALL, policy, following, seed);
     }
 
-    /** Makes telemetry that tells a set of metrics, each from the start. */
+    /** Creates telemetry that exports a metric set, with every series present from the start. */
     public static Telemetry of(
             Pipeline pipeline, MetricSet set, SpanPolicy policy, FollowSettings following, long seed) {
-        return of(pipeline.openTelemetry(), pipeline.blanks(), set, policy, following, seed);
+        return of(pipeline.openTelemetry(), pipeline.emptyHistograms(), set, policy, following, seed);
     }
 
     private static Telemetry of(
             OpenTelemetry openTelemetry,
-            EmptyHistograms blanks,
+            EmptyHistograms emptyHistograms,
             MetricSet set,
             SpanPolicy policy,
             FollowSettings following,
             long seed) {
         Tally tally = new Tally();
         Shared shared = new Shared(openTelemetry, set, List.of(tally), policy, seed);
-        SdkHistograms histograms = new SdkHistograms(meter(openTelemetry), set, blanks);
+        SdkHistograms histograms = new SdkHistograms(Instrumentation.meter(openTelemetry), set, emptyHistograms);
         return new Telemetry(tally, new TraceAdmission(following, tally), histograms, shared);
     }
 
     /**
-     * As {@link #of}, one for each thread of a host; what they count is told as one sum.
+     * Creates one instance for each thread of a host. Their counts are exported as one sum.
      *
-     * @param histograms those of all threads, which the SDK's meter provider has as a producer of metrics
+     * @param histograms must be registered as a metric producer with the SDK's meter provider
      */
     public static List<Telemetry> forThreads(
             ThreadHistograms histograms, OpenTelemetry openTelemetry, SpanPolicy policy, long seed) {
@@ -163,42 +161,34 @@ public final class Telemetry implements AutoCloseable {
                 .toList();
     }
 
-    private static Meter meter(OpenTelemetry openTelemetry) {
-        return openTelemetry
-                .getMeterProvider()
-                .meterBuilder(Build.SCOPE)
-                .setSchemaUrl(MurmurSchema.URL)
-                .build();
-    }
-
     /**
-     * Takes an event of an agent.
+     * Records an agent's event.
      *
      * @param agent the agent's id
-     * @param nowNanos the time of the input that the agent was at work on, in nanoseconds since the Unix epoch
+     * @param nowNanos the time of the input that caused the event, in nanoseconds since the Unix epoch
      */
     public void record(long agent, long nowNanos, Event event) {
         Context span = event instanceof DecisionEvent decision
                 ? shared.spans().record(agent, nowNanos, decision, questions)
-                : shared.spans().record(agent, nowNanos, event, follower);
+                : shared.spans().record(agent, nowNanos, event, admission);
         if (!span.equals(Context.root())) {
             questions.recorded(agent, nowNanos, event, span);
         }
-        tell(nowNanos, event, span);
+        recordMetricsAndLog(nowNanos, event, span);
     }
 
-    /** As {@link #record}, for an operation that shall not be a span whatever the policy says. */
+    /** Like {@link #record}, but never records a span, regardless of the policy. */
     public void recordWithoutSpan(long nowNanos, Event event) {
-        tell(nowNanos, event, Context.root());
+        recordMetricsAndLog(nowNanos, event, Context.root());
     }
 
-    private void tell(long nowNanos, Event event, Context span) {
+    private void recordMetricsAndLog(long nowNanos, Event event, Context span) {
         tally.count(event);
         if (span.equals(Context.root())) {
             tally.withoutSpan();
         }
         distributions.record(event, span);
-        shared.journal().tell(nowNanos, event, span);
+        shared.changeLogger().emit(nowNanos, event, span);
         if (event instanceof Event.AwarenessChanged change) {
             shared.gauges().awareness(change.awareness());
         }
@@ -208,62 +198,64 @@ public final class Telemetry implements AutoCloseable {
     }
 
     /**
-     * The agent is about to make a write that its application asked for within a trace: the context to make it with. Called
-     * right before, on the same thread.
+     * Returns the creation context for a write that belongs to an application's trace. Call it on the recording thread,
+     * immediately before the write.
      *
-     * @param parent the span that the write is part of
-     * @return null if the write is not followed: its trace is not recorded, or the settings bound it
+     * @param parent the parent of the write's span
+     * @return null if the trace is unsampled or over the limits
      */
-    public @Nullable CreationContext begin(SpanContext parent, long agent, long nowNanos) {
-        return follower.begin(parent, agent, nowNanos);
+    public @Nullable CreationContext startWrite(SpanContext parent, long agent, long nowNanos) {
+        return admission.startWrite(parent, agent, nowNanos);
     }
 
-    /** What the host counts of its own: datagrams and bytes. */
+    /** Returns the tally, to which the host adds its datagram and byte counts. */
     public Tally tally() {
         return tally;
     }
 
-    /** Has the agent's holdings and members reported at each collection from now on. Any thread may call this. */
-    public void holds(Supplier<Holdings> now) {
-        shared.gauges().holds(now);
+    /** Sets the source of the state and membership gauges. */
+    public void observeState(Supplier<AgentSnapshot> source) {
+        shared.gauges().setStateSource(source);
     }
 
-    /** Has what the agent does for applications reported at each collection from now on. Any thread may call this. */
-    public void serves(Supplier<ApplicationCounts> now) {
-        shared.applications().follows(now);
+    /** Sets the source of the service, handler and DNS metrics. */
+    public void observeApplications(Supplier<ApplicationCounts> source) {
+        shared.applications().setSource(source);
     }
 
-    /** Has the agent's troubles reported at each collection from now on. Any thread may call this. */
-    public void troubles(Supplier<Set<AgentTrouble>> now) {
-        shared.gauges().troubled(now);
+    /** Sets the source of the trouble gauges. */
+    public void observeTroubles(Supplier<Set<AgentTrouble>> source) {
+        shared.gauges().setTroubleSource(source);
     }
 
-    /** Has what the agent knows of questions and voters reported at each collection from now on. Any thread may call this. */
-    public void decides(Supplier<DecisionView> now) {
-        shared.decisions().decides(now);
-        shared.gauges().hasVoters(() -> now.get().founding() != null);
+    /** Sets the source of the question and voter gauges. */
+    public void observeDecisions(Supplier<DecisionView> source) {
+        shared.decisions().setSource(source);
+        shared.gauges().hasVoters(() -> source.get().founding() != null);
     }
 
     /**
-     * Has the time that the agent's passport still holds reported at each collection from now on. Any thread may call this.
+     * Sets the source of the gauge for the passport's remaining validity.
      *
-     * @param secondsLeft 0 if the agent has no passport
+     * @param secondsLeft returns 0 if the agent has no passport
      */
-    public void passport(LongSupplier secondsLeft) {
-        shared.passport().follows(secondsLeft);
+    public void observePassport(LongSupplier secondsLeft) {
+        shared.passport().setSource(secondsLeft);
     }
 
-    /** Has the patterns that the agent sees in the swarm reported at each collection from now on. Any thread may call this. */
-    public void patterns(Supplier<List<Pattern>> now) {
-        shared.patterns().follows(now);
+    /** Sets the source of the swarm pattern gauge. */
+    public void observePatterns(Supplier<List<Pattern>> source) {
+        shared.patterns().setSource(source);
     }
 
-    /** Tells that a pattern began. */
-    public void began(long nowNanos, Pattern pattern) {
-        shared.patterns().began(nowNanos, pattern);
+    /** Emits the log event for a newly detected pattern. */
+    public void patternDetected(long nowNanos, Pattern pattern) {
+        shared.patterns().emitDetected(nowNanos, pattern);
     }
 
-    /** Stops telling counts, those of all threads; an export after this has none, so the pipeline is closed first. */
+    /**
+     * Unregisters the counters and gauges of all threads. Close the pipeline first, or its final export will lack them.
+     */
     @Override
     public void close() {
         shared.counters().close();

@@ -1,14 +1,20 @@
 /**
- * Turns what the kernels observe into OpenTelemetry signals. The code is the same for both hosts.
+ * Turns kernel events into OpenTelemetry signals, for both the agent and the simulator.
  *
- * <p>{@link io.murmur.telemetry.metric.Tally} counts every event in a plain array, and {@link io.murmur.telemetry.metric.Counters}
- * lets OpenTelemetry read it at each collection. A simulator of a million agents needs no more.
- * {@link io.murmur.telemetry.Telemetry} does more for one event. It counts it, measures what has a duration
- * ({@link io.murmur.telemetry.metric.Distributions}), records a span if the {@link io.murmur.telemetry.trace.SpanPolicy} picks it,
- * and reports changes as log events. {@link io.murmur.telemetry.trace.Operation} gives each event a trace id and a span id
- * before that decision. {@link io.murmur.telemetry.trace.FollowSettings} limit the traces of others that are continued.
- * {@link io.murmur.telemetry.RequestSignals} watches an agent's API. {@link io.murmur.telemetry.export.Pipeline} is the SDK of
- * a real agent, with its exporters.
+ * <p>Start with {@link io.murmur.telemetry.Telemetry}, which handles one event at a time:
+ * <ul>
+ * <li>{@link io.murmur.telemetry.metric.Tally} counts it in a plain array, which
+ *     {@link io.murmur.telemetry.metric.Counters} reads at each collection. This is cheap enough for a million
+ *     simulated agents.
+ * <li>{@link io.murmur.telemetry.metric.Distributions} records its duration.
+ * <li>{@link io.murmur.telemetry.trace.Operation} derives its trace id and span id, and
+ *     {@link io.murmur.telemetry.trace.SpanPolicy} samples by trace id.
+ *     {@link io.murmur.telemetry.trace.FollowSettings} limits traces that started elsewhere.
+ * <li>A state change is also emitted as a log event.
+ * </ul>
+ *
+ * <p>{@link io.murmur.telemetry.RequestSignals} instruments the API, and {@link io.murmur.telemetry.export.Pipeline}
+ * sets up the SDK and its exporters.
  */
 @NullMarked
 package io.murmur.telemetry;

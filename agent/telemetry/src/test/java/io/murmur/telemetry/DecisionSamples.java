@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** An event of every kind about decisions, with every reason and outcome it can have, and what an agent knows of them. */
+/** Sample voting events of every type, reason and outcome, and sample views. */
 final class DecisionSamples {
     static final int VOTERS = 4;
     private static final Question TEXT = new Question("roll out v2", Question.YES_OR_NO, 0);
@@ -43,14 +43,16 @@ final class DecisionSamples {
 
     private DecisionSamples() {}
 
-    /** The question arrives. */
-    static Event learnt() {
+    /** Returns the event that delivers the question. */
+    static Event questionArrived() {
         return new Event.EntryApplied(ENTRY, EventSamples.PEER, 1, 1_000);
     }
 
-    /** All that can happen to a question, each time to one that has just arrived. */
+    /** Returns every event, each preceded by the question's arrival. */
     static List<Event> all() {
-        return events().stream().flatMap(event -> Stream.of(learnt(), event)).toList();
+        return events().stream()
+                .flatMap(event -> Stream.of(questionArrived(), event))
+                .toList();
     }
 
     static List<Event> events() {
@@ -72,7 +74,7 @@ final class DecisionSamples {
         return events;
     }
 
-    /** Of an agent that is a voter and knows these questions. */
+    /** Returns the view of a voter with these open questions. */
     static DecisionView view(Poll... open) {
         List<Nominee> nominees = IntStream.range(0, VOTERS)
                 .mapToObj(voter -> new Nominee(Bytes.of(new byte[] {(byte) voter}), 1, "principal " + voter))
@@ -83,7 +85,7 @@ final class DecisionSamples {
         return new DecisionView(epochs, 2, List.of(open), Map.of(), Map.of(), Map.of());
     }
 
-    /** A question with so many votes for its first choice. */
+    /** Returns an open question with {@code votes} votes for its first choice. */
     static Poll poll(long endMillis, long votes) {
         Question question = new Question("roll out v2", Question.YES_OR_NO, endMillis);
         AskedQuestion asked = new AskedQuestion(QUESTION, Bytes.NONE, question, EventSamples.PEER);

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What an agent tells of questions and voters. */
+/** Tests the metrics and spans of voting. */
 class DecisionTelemetryTest {
     private static final long AGENT = 0x0f3a9c2e11d04b77L;
     private static final long NOW = 1_790_000_000_000_000_000L;
@@ -45,7 +45,7 @@ class DecisionTelemetryTest {
     }
 
     @Test
-    void whatEndsIsCountedByItsOutcomeAndWhatIsRefusedByItsReason() {
+    void countsResultsByOutcomeAndRejectionsByReason() {
         try (Telemetry telemetry = telemetry()) {
             DecisionSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
 
@@ -61,11 +61,11 @@ class DecisionTelemetryTest {
         }
     }
 
-    /** A question is due once a quorum has answered the same, or once its end is past. */
+    /** A question is due once a quorum agrees or its deadline has passed. */
     @Test
-    void openQuestionsAreToldByWhatTheyWaitFor() {
+    void reportsOpenQuestionsByState() {
         try (Telemetry telemetry = telemetry()) {
-            telemetry.decides(() -> DecisionSamples.view(
+            telemetry.observeDecisions(() -> DecisionSamples.view(
                     DecisionSamples.poll(Long.MAX_VALUE, QUORUM - 1),
                     DecisionSamples.poll(Long.MAX_VALUE, QUORUM),
                     DecisionSamples.poll(0, 0)));
@@ -79,7 +79,7 @@ class DecisionTelemetryTest {
     }
 
     @Test
-    void anAgentTellsOfDecisionsOnlyOnceItKnowsOfVotersAndThenFromZero() {
+    void votingMetricsAppearAtZeroOnceVotersAreKnown() {
         Set<String> ofDecisions = Set.of(
                 MurmurMetrics.QUESTION_OPEN.name(),
                 MurmurMetrics.QUESTION_RESULTS.name(),
@@ -90,24 +90,24 @@ class DecisionTelemetryTest {
                 MurmurMetrics.EPOCH_VOTERS.name(),
                 MurmurMetrics.AGENT_VOTER.name());
         try (Telemetry telemetry = telemetry()) {
-            telemetry.decides(() -> DecisionView.NONE);
+            telemetry.observeDecisions(() -> DecisionView.NONE);
             telemetry.record(AGENT, NOW, new Event.RoundBegan(3, 2));
-            assertEquals(Set.of(), told(ofDecisions));
+            assertEquals(Set.of(), exported(ofDecisions));
 
-            telemetry.decides(DecisionSamples::view);
+            telemetry.observeDecisions(DecisionSamples::view);
             telemetry.record(AGENT, NOW, new DecisionEvent.EpochBegan(0, DecisionSamples.VOTERS, true, false));
-            assertEquals(ofDecisions, told(ofDecisions));
+            assertEquals(ofDecisions, exported(ofDecisions));
             assertEquals(0, value(MurmurMetrics.DECISION_CONTRADICTIONS));
         }
     }
 
     @Test
-    void onlyAnAgentThatIsToHaveAPassportTellsForHowLongItHolds() {
+    void thePassportGaugeIsExportedOnlyWithASource() {
         Set<String> ofPassports = Set.of(MurmurMetrics.PASSPORT_REMAINING.name());
         try (Telemetry telemetry = telemetry()) {
-            assertEquals(Set.of(), told(ofPassports));
+            assertEquals(Set.of(), exported(ofPassports));
 
-            telemetry.passport(() -> 0);
+            telemetry.observePassport(() -> 0);
             assertEquals(0, value(MurmurMetrics.PASSPORT_REMAINING));
         }
     }
@@ -117,7 +117,7 @@ class DecisionTelemetryTest {
         try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), 42)) {
             QuestionResult result =
                     new QuestionResult(DecisionSamples.QUESTION, QuestionOutcome.DECIDED, 1, Bytes.NONE);
-            telemetry.record(AGENT, NOW, DecisionSamples.learnt());
+            telemetry.record(AGENT, NOW, DecisionSamples.questionArrived());
             telemetry.record(AGENT, NOW + 5, new DecisionEvent.Voted(DecisionSamples.QUESTION, 1));
             telemetry.record(AGENT, NOW + 9, new DecisionEvent.Decided(result, 0, 0));
             telemetry.record(AGENT, NOW + 9, new DecisionEvent.Voted(Hash.ZERO, 1));
@@ -141,7 +141,7 @@ class DecisionTelemetryTest {
         return Telemetry.of(live.openTelemetry(), SpanPolicy.off(), 42);
     }
 
-    private Set<String> told(Set<String> among) {
+    private Set<String> exported(Set<String> among) {
         return live.metrics().stream()
                 .map(MetricData::getName)
                 .filter(among::contains)

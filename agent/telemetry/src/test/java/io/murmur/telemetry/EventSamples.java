@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** An event of every kind, with every reason and outcome it can have. */
+/** Sample gossip events of every type, reason and outcome. */
 public final class EventSamples {
     static final long PEER = 0x91bc00aa53d1e0f2L;
     public static final Address ADDRESS = new Address(0, 0xFFFF7F000001L, 7946);
@@ -63,7 +63,7 @@ public final class EventSamples {
         return events;
     }
 
-    /** Entries that came with a creation context: two of a share of a half, and one that is not. */
+    /** Returns entries with a creation context. A share of 0.5 samples the first two, but not the third. */
     static List<Event> traced() {
         return Stream.of(1L, 1L, Long.MAX_VALUE)
                 .map(low -> new CreationContext(1, low, 2, CreationContext.SAMPLED, 3))
@@ -79,7 +79,7 @@ public final class EventSamples {
         Stream.of(constants).map(event).forEach(events::add);
     }
 
-    /** The events of keys that end, which are no spans. */
+    /** Returns the events of expiring keys, which have no spans. */
     static List<Event> endings() {
         return List.of(new Event.EntryEnded(entry(PEER, 1)), new Event.EntryReturned(entry(PEER, 1)));
     }

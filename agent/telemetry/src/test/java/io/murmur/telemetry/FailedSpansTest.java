@@ -15,20 +15,20 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What spans of operations that failed look like. */
+/** Tests the spans of failed operations. */
 class FailedSpansTest {
     @RegisterExtension
     final LiveCheck live = new LiveCheck(new DerivedIds());
 
     @Test
-    void aSpanHasFailedWhereItSaysWhyAndNowhereElse() {
+    void aSpanHasErrorStatusExactlyWhenItHasAnErrorType() {
         try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.all(), FollowSettings.NONE, 7)) {
             EventSamples.all().forEach(event -> telemetry.record(1, 1_000, event));
             TreeSamples.all().forEach(event -> telemetry.record(1, 2_000, event));
         }
         for (SpanData span : live.spans()) {
-            boolean says = span.getAttributes().get(MurmurAttributes.ERROR_TYPE) != null;
-            assertEquals(says ? StatusData.error() : StatusData.unset(), span.getStatus(), span.getName());
+            boolean hasErrorType = span.getAttributes().get(MurmurAttributes.ERROR_TYPE) != null;
+            assertEquals(hasErrorType ? StatusData.error() : StatusData.unset(), span.getStatus(), span.getName());
         }
         Set<String> failed = live.spans().stream()
                 .filter(span -> span.getStatus().equals(StatusData.error()))

@@ -28,88 +28,91 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.IntRange;
 
-/** What others say with a flag in a datagram raises nobody's rate of spans above its own settings. */
+/** A sampled flag in a datagram cannot raise an agent's span rate above its own limits. */
 class FollowingProperties {
-    private static final long BEGINNING = 1_790_000_000_000_000_000L;
+    private static final long START = 1_790_000_000_000_000_000L;
     private static final long SECOND = 1_000_000_000L;
     private static final long AGENT = 7;
 
-    /** Contexts as a liar makes them: trace ids that every share picks, flags and hop budgets at will. */
-    private static CreationContext forged(SeededRandom dice) {
-        long low = dice.nextInt(2) == 0 ? 1 + dice.nextInt(100) : dice.nextLong() | 1;
-        int flags = CreationContext.SAMPLED | 2 * dice.nextInt(2);
+    /**
+     * Returns a Byzantine agent's context: often a trace id that every share samples, with arbitrary flags and hop
+     * budget.
+     */
+    private static CreationContext forged(SeededRandom random) {
+        long low = random.nextInt(2) == 0 ? 1 + random.nextInt(100) : random.nextLong() | 1;
+        int flags = CreationContext.SAMPLED | 2 * random.nextInt(2);
         return new CreationContext(
-                dice.nextLong(), low, dice.nextLong() | 1, flags, 1 + dice.nextInt(CreationContext.BUDGET_MAX));
+                random.nextLong(), low, random.nextLong() | 1, flags, 1 + random.nextInt(CreationContext.BUDGET_MAX));
     }
 
     @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
-    void aForgedFlagRaisesNobodysRate(
+    void forgedFlagsCannotExceedTheRateLimit(
             @ForAll long seed,
             @ForAll @DoubleRange(max = 1) double share,
             @ForAll @DoubleRange(max = 50) double perSecond,
             @ForAll @IntRange(min = 1, max = 20_000) int perSecondForged) {
-        SeededRandom dice = new SeededRandom(seed);
+        SeededRandom random = new SeededRandom(seed);
         Tally tally = new Tally();
-        TraceAdmission follower = new TraceAdmission(new FollowSettings(share, perSecond, 4), tally);
+        TraceAdmission admission = new TraceAdmission(new FollowSettings(share, perSecond, 4), tally);
         List<Long> followed = new ArrayList<>();
-        long now = BEGINNING;
+        long now = START;
         for (int i = 0; i < 3_000; i++) {
-            now += dice.nextInt((int) (2 * SECOND / perSecondForged) + 1);
-            CreationContext context = forged(dice);
-            if (follower.follows(context, now)) {
-                assertTrue(SpanPolicy.share(share).picks(context.traceLow()), "of the share");
+            now += random.nextInt((int) (2 * SECOND / perSecondForged) + 1);
+            CreationContext context = forged(random);
+            if (admission.follows(context, now)) {
+                assertTrue(SpanPolicy.share(share).samples(context.traceLow()), "of the share");
                 followed.add(now);
             }
         }
-        double atOnce = perSecond == 0 ? 0 : Math.max(1, perSecond);
+        double burst = perSecond == 0 ? 0 : Math.max(1, perSecond);
         for (int first = 0; first < followed.size(); first++) {
-            for (int last = first; last < followed.size(); last += 1 + dice.nextInt(8)) {
+            for (int last = first; last < followed.size(); last += 1 + random.nextInt(8)) {
                 double seconds = (followed.get(last) - followed.get(first)) / (double) SECOND;
                 int spans = last - first + 1;
-                assertTrue(spans <= atOnce + seconds * perSecond + 1e-6, spans + " in " + seconds + " s");
+                assertTrue(spans <= burst + seconds * perSecond + 1e-6, spans + " in " + seconds + " s");
             }
         }
     }
 
     @Property(tries = 50, edgeCases = EdgeCasesMode.NONE)
-    void forgedFlagsOfPeersLeaveTheApplicationItsOwn(
+    void forgedFlagsCannotUseUpTheApplicationsRate(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 30) int perSecond) {
-        SeededRandom dice = new SeededRandom(seed);
-        TraceAdmission follower = new TraceAdmission(new FollowSettings(1, perSecond, 4), new Tally());
+        SeededRandom random = new SeededRandom(seed);
+        TraceAdmission admission = new TraceAdmission(new FollowSettings(1, perSecond, 4), new Tally());
         for (int i = 0; i < 1_000; i++) {
-            follower.follows(forged(dice), BEGINNING);
+            admission.follows(forged(random), START);
         }
         SpanContext application = SpanContext.createFromRemoteParent(
                 "4bf92f3577b34da6a3ce929d0e0e4736",
                 "00f067aa0ba902b7",
                 TraceFlags.getSampled(),
                 TraceState.getDefault());
-        int begun = 0;
+        int started = 0;
         for (int i = 0; i < 100; i++) {
-            begun += follower.begin(application, AGENT, BEGINNING) == null ? 0 : 1;
+            started += admission.startWrite(application, AGENT, START) == null ? 0 : 1;
         }
-        assertEquals(perSecond, begun);
+        assertEquals(perSecond, started);
     }
 
     @Property(tries = 50, edgeCases = EdgeCasesMode.NONE)
-    void whereNothingIsToBeFollowedNoFlagMakesASpan(@ForAll long seed) {
-        SeededRandom dice = new SeededRandom(seed);
+    void noFlagCreatesASpanWhenFollowingIsOff(@ForAll long seed) {
+        SeededRandom random = new SeededRandom(seed);
         InMemorySpanExporter spans = InMemorySpanExporter.create();
         SdkTracerProvider provider = SdkTracerProvider.builder()
                 .setIdGenerator(new DerivedIds())
                 .addSpanProcessor(SimpleSpanProcessor.create(spans))
                 .build();
-        TraceAdmission follower = new TraceAdmission(FollowSettings.NONE, new Tally());
+        TraceAdmission admission = new TraceAdmission(FollowSettings.NONE, new Tally());
         Spans recorder = new Spans(provider.get("test"), SpanPolicy.all(), seed);
         for (int i = 0; i < 100; i++) {
-            Event event = new Event.EntryApplied(EventSamples.entry(3, 1 + i), 3, 1, 1, forged(dice));
-            recorder.record(AGENT, BEGINNING + i * SECOND, event, follower);
+            Event event = new Event.EntryApplied(EventSamples.entry(3, 1 + i), 3, 1, 1, forged(random));
+            recorder.record(AGENT, START + i * SECOND, event, admission);
         }
         assertEquals(List.of(), spans.getFinishedSpanItems());
     }
 
     @Example
-    void settingsThatMakeNoSenseAreRefused() {
+    void rejectsInvalidSettings() {
         assertThrows(IllegalArgumentException.class, () -> new FollowSettings(1.1, 1, 1));
         assertThrows(IllegalArgumentException.class, () -> new FollowSettings(1, -1, 1));
         assertThrows(IllegalArgumentException.class, () -> new FollowSettings(1, Double.NaN, 1));

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Traces that applications began, continued by the agent that is written to and by those that apply the entry. */
+/** An application's trace continues at the agent that writes the entry, and at those that apply it. */
 class FollowingTest {
     private static final long AGENT = 0x0f3a9c2e11d04b77L;
     private static final long NOW = 1_790_000_000_000_000_000L;
@@ -44,7 +44,7 @@ class FollowingTest {
     void fiveAgentsContinueTheTraceOfAnApplication() {
         try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
             Entry entry = EventSamples.entry(AGENT, 99);
-            CreationContext context = Objects.requireNonNull(telemetry.begin(APPLICATION, AGENT, NOW));
+            CreationContext context = Objects.requireNonNull(telemetry.startWrite(APPLICATION, AGENT, NOW));
             telemetry.record(AGENT, NOW, new Event.EntryWritten(entry, context));
             for (int agent = 1; agent <= 4; agent++) {
                 telemetry.record(agent, NOW + agent, new Event.EntryApplied(entry, AGENT, 1, 5_000_000, context));
@@ -72,33 +72,33 @@ class FollowingTest {
     }
 
     @Test
-    void aWriteThatIsRefusedIsAFailedSpanInTheTraceOfTheApplication() {
+    void aRejectedWriteIsAFailedSpanInTheApplicationsTrace() {
         try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
-            assertNotNull(telemetry.begin(APPLICATION, AGENT, NOW));
+            assertNotNull(telemetry.startWrite(APPLICATION, AGENT, NOW));
             telemetry.record(AGENT, NOW, new Event.WriteRefused(Refusal.BUSY));
             telemetry.record(AGENT, NOW, new Event.WriteRefused(Refusal.BUSY));
 
-            SpanData refused = live.spans().getFirst();
+            SpanData rejected = live.spans().getFirst();
             assertEquals(1, live.spans().size(), "the second was in no trace");
-            assertEquals(TRACE, refused.getTraceId());
-            assertEquals("busy", refused.getAttributes().get(MurmurAttributes.ERROR_TYPE));
+            assertEquals(TRACE, rejected.getTraceId());
+            assertEquals("busy", rejected.getAttributes().get(MurmurAttributes.ERROR_TYPE));
         }
     }
 
     @Test
-    void aTraceThatTheApplicationDoesNotRecordIsNotFollowed() {
+    void anUnsampledTraceIsNotFollowed() {
         SpanContext unsampled = SpanContext.createFromRemoteParent(
                 TRACE, APPLICATION.getSpanId(), TraceFlags.getDefault(), TraceState.getDefault());
         try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
-            assertNull(telemetry.begin(unsampled, AGENT, NOW));
-            assertNull(telemetry.begin(SpanContext.getInvalid(), AGENT, NOW));
+            assertNull(telemetry.startWrite(unsampled, AGENT, NOW));
+            assertNull(telemetry.startWrite(SpanContext.getInvalid(), AGENT, NOW));
         }
     }
 
     @Test
-    void whatComesAlongIsWhatTheApplicationGaveAndAsManyHopsAsTheSettingsSay() {
+    void theContextHasTheApplicationsTraceAndTheConfiguredHopBudget() {
         try (Telemetry telemetry = telemetry(SpanPolicy.off(), ALL)) {
-            CreationContext context = Objects.requireNonNull(telemetry.begin(APPLICATION, AGENT, NOW));
+            CreationContext context = Objects.requireNonNull(telemetry.startWrite(APPLICATION, AGENT, NOW));
             assertEquals(0x4bf92f3577b34da6L, context.traceHigh());
             assertEquals(0xa3ce929d0e0e4736L, context.traceLow());
             assertEquals(CreationContext.SAMPLED, context.flags());
@@ -107,7 +107,7 @@ class FollowingTest {
     }
 
     @Test
-    void whatIsNotFollowedIsCountedWithTheReason() {
+    void countsContextsByOutcome() {
         CreationContext low = new CreationContext(1, 1, 1, CreationContext.SAMPLED, 4);
         CreationContext high = new CreationContext(1, Long.MAX_VALUE, 1, CreationContext.SAMPLED, 4);
         try (Telemetry telemetry = telemetry(SpanPolicy.all(), new FollowSettings(.5, 2, 4))) {
@@ -123,7 +123,7 @@ class FollowingTest {
     }
 
     @Test
-    void anEntryThatChangedNothingIsNoPartOfTheTraceItCameWith() {
+    void anIgnoredEntryAddsNoSpanToItsTrace() {
         CreationContext context = new CreationContext(1, 1, 1, CreationContext.SAMPLED, 4);
         try (Telemetry telemetry = telemetry(SpanPolicy.all(), ALL)) {
             Entry entry = EventSamples.entry(2, 1);

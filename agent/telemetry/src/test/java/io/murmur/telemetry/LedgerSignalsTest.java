@@ -53,7 +53,7 @@ class LedgerSignalsTest {
     }
 
     @Test
-    void anAgentWithoutTracesRecordsNoSpanForOthers() {
+    void recordsNoSpanWhenTracesAreOff() {
         exercise(live, false);
 
         assertEquals(List.of(), live.spans());

@@ -62,7 +62,7 @@ class RequestSignalsTest {
     }
 
     @Test
-    void aRequestWithinARecordedTraceIsASpanOfItAndItsWriteIsFollowed() {
+    void aSampledRequestJoinsItsTraceAndItsWriteIsFollowed() {
         Request request = signals(SpanPolicy.off(), new FollowSettings(1, 10, 3))
                 .begin("PUT", "/v1/entries/a%20b", null, "/v1/entries/{key}", SAMPLED);
         CreationContext creation = Objects.requireNonNull(request.creation(NOW));
@@ -81,7 +81,7 @@ class RequestSignalsTest {
     }
 
     @Test
-    void aRequestWithoutATraceIsASpanOfItsOwnWhereThePolicyPicksItAndItsWriteHasNoContext() {
+    void anUntracedRequestIsSampledByThePolicyAndItsWriteHasNoContext() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3))
                 .begin("GET", "/v1/health", null, "/v1/health", NONE);
         assertNull(request.creation(NOW));
@@ -90,7 +90,7 @@ class RequestSignalsTest {
     }
 
     @Test
-    void aTraceThatIsNotRecordedIsNotTakenUpWhateverThePolicy() {
+    void anUnsampledTraceGetsNoSpanRegardlessOfThePolicy() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3))
                 .begin("PUT", "/v1/entries/a", null, "/v1/entries/{key}", UNSAMPLED);
         assertNull(request.creation(NOW));
@@ -99,7 +99,7 @@ class RequestSignalsTest {
     }
 
     @Test
-    void ofTwoParentsNeitherIsTakenAndSeveralLinesOfStateAreOneList() {
+    void ignoresARepeatedTraceparentAndJoinsTracestateLines() {
         RequestSignals signals = signals(SpanPolicy.all(), new FollowSettings(1, 10, 3));
         String parent = "00-" + TRACE + "-00f067aa0ba902b7-01";
         Request twice = signals.begin(
@@ -142,7 +142,7 @@ class RequestSignalsTest {
     }
 
     @Test
-    void aTraceOutsideTheOwnShareIsNoSpanEither() {
+    void aTraceOutsideTheFollowShareGetsNoSpan() {
         Request request = signals(SpanPolicy.all(), new FollowSettings(0, 10, 3))
                 .begin("PUT", "/v1/entries/a", null, "/v1/entries/{key}", SAMPLED);
         assertNull(request.creation(NOW));
@@ -151,7 +151,7 @@ class RequestSignalsTest {
     }
 
     @Test
-    void aMethodThatNobodyKnowsIsOnTheSpanAsItCame() {
+    void anUnknownMethodIsKeptAsTheOriginalMethodAttribute() {
         signals(SpanPolicy.all(), FollowSettings.NONE)
                 .begin("BREW", "/tea", null, null, NONE)
                 .end(404, false);
@@ -162,7 +162,7 @@ class RequestSignalsTest {
     }
 
     @Test
-    void everyRequestIsMeasuredByItsRouteAndNeverByWhatItAsksFor() {
+    void measuresRequestsByRouteAndNotByPath() {
         RequestSignals signals = signals(SpanPolicy.off(), FollowSettings.NONE);
         for (int i = 0; i < 50; i++) {
             signals.begin("GET", "/v1/entries/key-" + i, null, "/v1/entries/{key}", NONE)
@@ -181,7 +181,7 @@ class RequestSignalsTest {
     }
 
     @Test
-    void aFailureOfTheServerIsAnErrorAndARefusalIsNone() {
+    void aServerFailureIsAnErrorButAClientErrorIsNot() {
         RequestSignals signals = signals(SpanPolicy.all(), FollowSettings.NONE);
         signals.begin("GET", "/v1/entries", null, "/v1/entries", NONE).end(503, true);
         signals.begin("GET", "/v1/nothing", null, null, NONE).end(404, false);
@@ -193,7 +193,7 @@ class RequestSignalsTest {
     }
 
     @Test
-    void anAnswerThatReportsTroubleIsNoFailureWhateverItsStatus() {
+    void aNotReadyResponseIsNotAnError() {
         RequestSignals signals = signals(SpanPolicy.all(), FollowSettings.NONE);
         signals.begin("GET", "/v1/health/ready", null, "/v1/health/ready", NONE).end(503, false);
 
@@ -205,7 +205,7 @@ class RequestSignalsTest {
     }
 
     @Test
-    void aMeasuredRequestLeadsToItsSpan() {
+    void aRequestsExemplarPointsToItsSpan() {
         signals(SpanPolicy.all(), FollowSettings.NONE)
                 .begin("GET", "/v1/health", null, "/v1/health", NONE)
                 .end(200, false);

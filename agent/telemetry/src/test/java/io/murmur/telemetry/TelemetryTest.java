@@ -24,10 +24,10 @@ import io.murmur.schema.MurmurSchema;
 import io.murmur.schema.Signal;
 import io.murmur.schema.testing.LiveCheck;
 import io.murmur.telemetry.export.AgentResource;
+import io.murmur.telemetry.metric.AgentSnapshot;
+import io.murmur.telemetry.metric.AgentSnapshotTest;
 import io.murmur.telemetry.metric.ApplicationCounts;
 import io.murmur.telemetry.metric.Cells;
-import io.murmur.telemetry.metric.Holdings;
-import io.murmur.telemetry.metric.HoldingsTest;
 import io.murmur.telemetry.metric.OutcomeCounts;
 import io.murmur.telemetry.metric.Tally;
 import io.murmur.telemetry.metric.ThreadHistograms;
@@ -76,7 +76,7 @@ class TelemetryTest {
     }
 
     @Test
-    void theEndOfAKeyIsCountedAsAnOperationWithoutASpan() {
+    void keyExpiryIsCountedAsAnOperationWithoutASpan() {
         try (Telemetry telemetry = telemetry(SpanPolicy.all())) {
             EventSamples.endings().forEach(event -> telemetry.record(AGENT, NOW, event));
 
@@ -115,7 +115,7 @@ class TelemetryTest {
         try (Telemetry telemetry = telemetry(SpanPolicy.off())) {
             TreeSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
 
-            assertEquals(ElectionRefusal.values().length + TreeEvent.Reason.values().length + 1, refusals());
+            assertEquals(ElectionRefusal.values().length + TreeEvent.Reason.values().length + 1, rejections());
             assertEquals(1, sum(MurmurMetrics.MULTICAST_JOBS.name()));
             assertEquals(3, sum(MurmurMetrics.MULTICAST_ENTRIES.name()));
             assertEquals(2, sum(MurmurMetrics.MULTICAST_ABANDONMENTS.name()));
@@ -149,8 +149,8 @@ class TelemetryTest {
         }
     }
 
-    /** Each reason, counted once, is a series of its own. */
-    private long refusals() {
+    /** Returns the number of rejection series with a count of one. */
+    private long rejections() {
         return points(MurmurMetrics.HIERARCHY_REFUSALS.name()).stream()
                 .filter(point -> point.getValue() == 1)
                 .count();
@@ -172,13 +172,13 @@ class TelemetryTest {
     }
 
     @Test
-    void everyEventOfTheHierarchyIsASpanAndWhatPeopleAskAboutALogEventToo() {
+    void everyTreeEventIsASpanAndMajorChangesAreAlsoLogEvents() {
         try (Telemetry telemetry = telemetry(SpanPolicy.all())) {
             TreeSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
 
             assertEquals(TreeSamples.all().size(), live.spans().size());
             assertEquals(0, telemetry.tally().operationsWithoutSpan());
-            Set<String> told = live.events().stream()
+            Set<String> exported = live.events().stream()
                     .map(event -> event.getSpanContext().getSpanId())
                     .collect(Collectors.toSet());
             assertEquals(
@@ -191,7 +191,7 @@ class TelemetryTest {
                             "change loss",
                             "change abandonment"),
                     live.spans().stream()
-                            .filter(span -> told.contains(span.getSpanId()))
+                            .filter(span -> exported.contains(span.getSpanId()))
                             .map(SpanData::getName)
                             .collect(Collectors.toSet()));
         }
@@ -224,26 +224,26 @@ class TelemetryTest {
         List<Pattern> patterns = Stream.of(PatternKind.values())
                 .map(kind -> new Pattern(kind, "load", 12, AGENT))
                 .toList();
-        telemetry.serves(() -> new ApplicationCounts(
+        telemetry.observeApplications(() -> new ApplicationCounts(
                 onceEach(ServiceHealth.class), onceEach(HandlerOutcome.class), onceEach(DnsOutcome.class)));
-        telemetry.patterns(() -> patterns);
-        patterns.forEach(pattern -> telemetry.began(NOW, pattern));
+        telemetry.observePatterns(() -> patterns);
+        patterns.forEach(pattern -> telemetry.patternDetected(NOW, pattern));
         telemetry.tally().sent(100);
         telemetry.tally().received(200);
         for (Loss loss : Loss.values()) {
             telemetry.tally().unsent(loss);
             telemetry.tally().dropped(50, loss);
         }
-        Holdings.Group group = new Holdings.Group(9, true, List.of(new Holdings.Term(0, 9, 4)));
-        List<Member> dead = List.of(HoldingsTest.member(3, Status.DEAD));
-        telemetry.holds(() -> new Holdings(3, 300, Map.of(Status.ALIVE, 2), dead, group));
-        telemetry.troubles(() -> Set.of(AgentTrouble.CLOCK));
-        telemetry.decides(DecisionSamples::view);
-        telemetry.passport(() -> 604_800);
+        AgentSnapshot.Group group = new AgentSnapshot.Group(9, true, List.of(new AgentSnapshot.Term(0, 9, 4)));
+        List<Member> dead = List.of(AgentSnapshotTest.member(3, Status.DEAD));
+        telemetry.observeState(() -> new AgentSnapshot(3, 300, Map.of(Status.ALIVE, 2), dead, group));
+        telemetry.observeTroubles(() -> Set.of(AgentTrouble.CLOCK));
+        telemetry.observeDecisions(DecisionSamples::view);
+        telemetry.observePassport(() -> 604_800);
     }
 
     @Test
-    void everyEventIsCountedAndBecomesOneSpanWhereAllAreAskedFor() {
+    void everyEventIsCountedAndBecomesOneSpanWhenAllAreSampled() {
         try (Telemetry telemetry = telemetry(SpanPolicy.all())) {
             List<Event> events = EventSamples.all();
             events.forEach(event -> telemetry.record(AGENT, NOW, event));
@@ -254,7 +254,7 @@ class TelemetryTest {
     }
 
     @Test
-    void noSpanIsMadeWhereNoneIsAskedFor() {
+    void emitsLogEventsButNoSpansWhenSamplingIsOff() {
         try (Telemetry telemetry = telemetry(SpanPolicy.off())) {
             EventSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
 
@@ -280,7 +280,7 @@ class TelemetryTest {
     }
 
     @Test
-    void whoAppliesAnEntryContinuesTheTraceOfItsWriter() {
+    void applyingAnEntryContinuesTheWritersTrace() {
         try (Telemetry telemetry = telemetry(SpanPolicy.all())) {
             Entry entry = EventSamples.entry(AGENT, 99);
             telemetry.record(AGENT, NOW, new Event.EntryWritten(entry));
@@ -300,7 +300,7 @@ class TelemetryTest {
     }
 
     @Test
-    void aShareOfTracesIsTheSameShareAtBothEnds() {
+    void bothEndsOfAnExchangeSampleTheSameTraces() {
         try (Telemetry telemetry = telemetry(SpanPolicy.share(0.25))) {
             for (int exchange = 0; exchange < 4_000; exchange++) {
                 Event.Agreement same = Event.Agreement.SAME;
@@ -342,13 +342,13 @@ class TelemetryTest {
     }
 
     @Test
-    void idsOfPeersGroupsAndEntriesAreOnNoMetricButThoseThatNameFew() {
+    void onlyBoundedMetricsHaveIdAttributes() {
         Set<Signal.Metric> few = Set.of(
                 MurmurMetrics.MEMBERSHIP_SIZE,
                 MurmurMetrics.MEMBER_DEAD,
                 MurmurMetrics.GROUP_LEADERS,
                 MurmurMetrics.LEADER_TERM);
-        Set<String> personal = Set.of(
+        Set<String> highCardinality = Set.of(
                 MurmurAttributes.ENTRY_VERSION.getKey(),
                 MurmurAttributes.ELECTION_TERM.getKey(),
                 MurmurAttributes.CONTENT_HASH.getKey(),
@@ -362,13 +362,13 @@ class TelemetryTest {
         assertEquals(
                 List.of(),
                 used.stream()
-                        .filter(name -> name.matches(".*[._]id") || personal.contains(name))
+                        .filter(name -> name.matches(".*[._]id") || highCardinality.contains(name))
                         .toList());
         assertTrue(MurmurAttributes.PEER_ID.getKey().matches(".*[._]id"));
     }
 
     @Test
-    void whateverHappensThereAreNoMoreSeriesThanWereReckonedWith() {
+    void theNumberOfSeriesStaysWithinItsBound() {
         FollowSettings following = new FollowSettings(.5, 1, 4);
         try (Telemetry telemetry = Telemetry.of(live.openTelemetry(), SpanPolicy.off(), following, SEED)) {
             EventSamples.all().forEach(event -> telemetry.record(AGENT, NOW, event));
@@ -381,13 +381,13 @@ class TelemetryTest {
                     .sum();
 
             assertTrue(series <= Telemetry.seriesMax(), series + " of " + Telemetry.seriesMax());
-            int unseen = 2 * 8 + Holdings.DEAD_MAX; // levels of elections and of terms, and most of the dead
+            int unseen = 2 * 8 + AgentSnapshot.DEAD_MAX; // unused election and term levels, and most dead members
             assertTrue(series >= Telemetry.seriesMax() - unseen, series + " of " + Telemetry.seriesMax());
         }
     }
 
     @Test
-    void whatSeveralThreadsCountIsToldAsOneSum() {
+    void countsOfSeveralThreadsAreExportedAsOneSum() {
         ThreadHistograms histograms = new ThreadHistograms(2);
         List<Telemetry> threads = Telemetry.forThreads(histograms, live.openTelemetry(), SpanPolicy.off(), SEED);
         try (Telemetry first = threads.getFirst()) {
@@ -401,7 +401,7 @@ class TelemetryTest {
 
     /** The SDK's histograms are the oracle. */
     @Test
-    void histogramsOfManyThreadsHoldWhatTheSdkWouldHaveToldOfOne() {
+    void perThreadHistogramsMatchTheSdks() {
         ThreadHistograms histograms = new ThreadHistograms(3);
         List<Telemetry> threads = Telemetry.forThreads(histograms, OpenTelemetry.noop(), SpanPolicy.off(), SEED);
         try (Telemetry one = telemetry(SpanPolicy.off())) {
@@ -419,14 +419,14 @@ class TelemetryTest {
             List<MetricData> expected = live.metrics().stream()
                     .filter(metric -> metric.getType() == MetricDataType.HISTOGRAM)
                     .toList();
-            Map<String, MetricData> told = histograms
+            Map<String, MetricData> exported = histograms
                     .produce(expected.getFirst().getResource())
                     .stream()
                     .collect(Collectors.toMap(MetricData::getName, metric -> metric));
 
-            assertEquals(told.size(), expected.size());
+            assertEquals(exported.size(), expected.size());
             expected.forEach(metric -> {
-                MetricData ours = Objects.requireNonNull(told.get(metric.getName()));
+                MetricData ours = Objects.requireNonNull(exported.get(metric.getName()));
                 live.check(ours);
                 assertEquals(metric.getUnit(), ours.getUnit());
                 assertEquals(metric.getDescription(), ours.getDescription());
@@ -450,7 +450,7 @@ class TelemetryTest {
     }
 
     @Test
-    void countersAreToldBeforeTheyCount() {
+    void countersAreExportedFromZero() {
         String probes = MurmurMetrics.PROBES.name();
         try (Telemetry telemetry = telemetry(SpanPolicy.off())) {
             assertEquals(0, sum(probes));

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An event of every kind of the second kernel, with every reason and outcome it can have. */
+/** Sample events of the hierarchical kernel, of every type, reason and outcome. */
 final class TreeSamples {
     static final long GROUP = 0x7cc33f937410699fL;
     static final long BEFORE = 0x0b1cfe2211409a10L;

@@ -25,8 +25,8 @@ import io.murmur.telemetry.export.CollectorNames;
 import io.murmur.telemetry.export.ExportListener;
 import io.murmur.telemetry.export.ExportSettings;
 import io.murmur.telemetry.export.Pipeline;
+import io.murmur.telemetry.metric.AgentSnapshot;
 import io.murmur.telemetry.metric.ApplicationCounts;
-import io.murmur.telemetry.metric.Holdings;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
@@ -47,10 +47,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whoever the configuration names what the agent, its API, its log and its JVM do. Made only where it names anybody. */
+/**
+ * Exports the metrics, traces and logs of the agent, its API and its JVM. Created only if the configuration has a
+ * destination for them.
+ */
 public final class AgentTelemetry implements Observer, AutoCloseable {
-    /** What every series says of its agent: by these one chooses. */
-    private static final Set<String> EVERYWHERE = Set.of(
+    /** The resource attributes that become labels of every series, so that queries can filter by them. */
+    private static final Set<String> RESOURCE_LABELS = Set.of(
             MurmurAttributes.SWARM_NAME.getKey(),
             MurmurAttributes.AGENT_ZONE.getKey(),
             MurmurAttributes.AGENT_NAME.getKey());
@@ -60,7 +63,7 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     private final Pipeline pipeline;
     private final Telemetry telemetry;
     private final RequestSignals requests;
-    private final Runnable runtime;
+    private final Runnable closeRuntimeMetrics;
     private final LogBridge log;
 
     public AgentTelemetry(Config config, long agent, String version, Troubles troubles) {
@@ -74,11 +77,11 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
         SpanPolicy policy = settings.traces() ? SpanPolicy.share(settings.spanShare()) : SpanPolicy.off();
         FollowSettings following = settings.following();
         this.telemetry = Telemetry.of(pipeline, settings.metrics(), policy, following, swarm.hashCode());
-        telemetry.troubles(() -> kinds(troubles));
+        telemetry.observeTroubles(() -> kinds(troubles));
         OpenTelemetry openTelemetry = pipeline.openTelemetry();
         this.requests = new RequestSignals(pipeline, settings.metrics(), telemetry, agent, policy, following);
-        Heap heap = settings.metrics() == MetricSet.BASIC ? new Heap(openTelemetry) : null;
-        this.runtime = heap == null ? RuntimeTelemetry.create(openTelemetry)::close : heap::close;
+        HeapGauges heap = settings.metrics() == MetricSet.BASIC ? new HeapGauges(openTelemetry) : null;
+        this.closeRuntimeMetrics = heap == null ? RuntimeTelemetry.create(openTelemetry)::close : heap::close;
         this.log = LogBridge.install(openTelemetry);
     }
 
@@ -99,55 +102,55 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
                 ? List.of()
                 : List.of(new CollectorNames(
                         prometheus(HostPort.parse(settings.prometheus()), settings.metrics()), settings.metrics()));
-        ExportListener reception =
+        ExportListener listener =
                 export == null ? ExportListener.NONE : new ExportHealth(export.endpoint(), troubles, System::nanoTime);
-        return Pipeline.of(export, agent, readers, settings.metrics(), reception);
+        return Pipeline.of(export, agent, readers, settings.metrics(), listener);
     }
 
-    private static MetricReader prometheus(HostPort place, MetricSet set) {
+    private static MetricReader prometheus(HostPort address, MetricSet set) {
         try {
             return PrometheusHttpServer.builder()
-                    .setHost(place.host())
-                    .setPort(place.port())
-                    .setAllowedResourceAttributesFilter(EVERYWHERE::contains)
+                    .setHost(address.host())
+                    .setPort(address.port())
+                    .setAllowedResourceAttributesFilter(RESOURCE_LABELS::contains)
                     .setOtelScopeLabelsEnabled(set == MetricSet.ALL)
                     .build();
         } catch (UncheckedIOException e) {
-            throw new IllegalArgumentException("telemetry.prometheus: cannot serve at " + place, e);
+            throw new IllegalArgumentException("telemetry.prometheus: cannot listen on " + address, e);
         }
     }
 
-    /** Watches the API's requests. */
+    /** Returns the instrumentation for API requests. */
     public RequestSignals requests() {
         return requests;
     }
 
-    /** Makes the signals of the agent's ledger. */
+    /** Creates the instrumentation for the agent's ledger. */
     public LedgerSignals ledger(TelemetryConfig settings) {
         return new LedgerSignals(pipeline.openTelemetry(), settings.traces());
     }
 
-    /** Begins to tell what the agent holds and whom it knows. */
+    /** Starts reporting the node's state, members, decisions and swarm patterns. */
     public void begin(Node node) {
-        telemetry.decides(node.decisions()::view);
-        telemetry.holds(() -> {
+        telemetry.observeDecisions(node.decisions()::view);
+        telemetry.observeState(() -> {
             View view = node.view();
-            return Holdings.of(agent, view.state(), view.roster(), view.tree(), node.nowNanos());
+            return AgentSnapshot.of(agent, view.state(), view.roster(), view.tree(), node.nowNanos());
         });
         PatternWatch watch = node.patterns();
-        telemetry.patterns(() ->
+        telemetry.observePatterns(() ->
                 watch.current().stream().map(PatternWatch.Current::pattern).toList());
-        watch.follows(pattern -> telemetry.began(now(), pattern));
+        watch.follows(pattern -> telemetry.patternDetected(now(), pattern));
     }
 
-    /** Begins to tell for how long the agent still has a passport. */
+    /** Starts reporting the remaining validity of the agent's passport. */
     public void passport(LongSupplier secondsLeft) {
-        telemetry.passport(secondsLeft);
+        telemetry.observePassport(secondsLeft);
     }
 
-    /** Begins to tell what the agent does for applications. */
+    /** Starts reporting service health, handler runs and DNS responses. */
     public void serves(Services services, Handlers handlers, @Nullable DnsServer dns) {
-        telemetry.serves(() ->
+        telemetry.observeApplications(() ->
                 new ApplicationCounts(services.health(), handlers.runs(), dns == null ? Map.of() : dns.answers()));
     }
 
@@ -167,8 +170,8 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
             case SEEDS, ADDRESS -> AgentTrouble.SEEDS;
             case TELEMETRY -> AgentTrouble.TELEMETRY;
             case QUORUM -> AgentTrouble.QUORUM;
-            case PASSPORT -> null; // the time that is left says it, and only agents with passports pay for that series
-            case LEDGER -> null; // the ledger has a gauge of its own, by cause
+            case PASSPORT -> null; // has its own gauge, which only agents with passports export
+            case LEDGER -> null; // has its own gauge, by cause
             case TOKENS, CERTIFICATE, AUDIT -> AgentTrouble.API;
         };
     }
@@ -213,9 +216,9 @@ public final class AgentTelemetry implements Observer, AutoCloseable {
     @Override
     public void close() {
         log.close();
-        runtime.run();
-        boolean away = !troubles.reason(Trouble.TELEMETRY).isEmpty();
-        pipeline.close(away ? Duration.ZERO : Pipeline.PATIENCE);
+        closeRuntimeMetrics.run();
+        boolean receiverDown = !troubles.reason(Trouble.TELEMETRY).isEmpty();
+        pipeline.close(receiverDown ? Duration.ZERO : Pipeline.CLOSE_TIMEOUT);
         telemetry.close();
     }
 }

@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A pipeline by a file of OpenTelemetry's declarative configuration. The file says where signals go and how; three things
- * are added to it: who the agent is, ids of spans that derive from operations, and what the SDK tells of itself.
+ * Builds a pipeline from an OpenTelemetry declarative configuration file. Adds three things to the file's settings: the
+ * agent's resource attributes, derived span ids, and the SDK's internal metrics.
  */
 final class DeclarativePipeline {
     private static final String IDS = "murmur_derived";
@@ -38,13 +38,17 @@ final class DeclarativePipeline {
 
     private DeclarativePipeline() {}
 
-    /** @throws IllegalArgumentException if the file cannot be read, or is none */
+    /**
+     * Parses the file and starts the SDK that it describes.
+     *
+     * @throws IllegalArgumentException if the file is unreadable or invalid
+     */
     static Pipeline pipeline(Path file, AgentResource agent) {
         try (InputStream in = Files.newInputStream(file)) {
             OpenTelemetryConfigurationModel model = DeclarativeConfiguration.parse(in);
-            identify(model, agent);
+            addIdentity(model, agent);
             deriveIds(model);
-            tellOfItself(model);
+            enableSdkMetrics(model);
             return Pipeline.of(
                     DeclarativeConfiguration.create(model, new Components()).getSdk());
         } catch (IOException e) {
@@ -54,13 +58,14 @@ final class DeclarativePipeline {
         }
     }
 
-    private static void identify(OpenTelemetryConfigurationModel model, AgentResource agent) {
+    private static void addIdentity(OpenTelemetryConfigurationModel model, AgentResource agent) {
         ResourceModel resource = model.getResource() == null ? new ResourceModel() : model.getResource();
-        // the file has the last word, but attributes outrank its list of them: what the list says is left out here
+        // The file must win, but attributes override attributes_list, so skip the keys that the list sets.
         Attributes listed = ListedAttributes.parse(Objects.requireNonNullElse(resource.getAttributesList(), ""));
         List<AttributeNameValueModel> attributes = new ArrayList<>();
         agent.identity().forEach((key, value) -> {
-            if (listed.asMap().keySet().stream().noneMatch(said -> said.getKey().equals(key.getKey()))) {
+            if (listed.asMap().keySet().stream()
+                    .noneMatch(other -> other.getKey().equals(key.getKey()))) {
                 attributes.add(
                         new AttributeNameValueModel().withName(key.getKey()).withValue(value));
             }
@@ -78,7 +83,7 @@ final class DeclarativePipeline {
         }
     }
 
-    private static void tellOfItself(OpenTelemetryConfigurationModel model) {
+    private static void enableSdkMetrics(OpenTelemetryConfigurationModel model) {
         ExperimentalInstrumentationModel all = model.getInstrumentationDevelopment() == null
                 ? new ExperimentalInstrumentationModel()
                 : model.getInstrumentationDevelopment();
@@ -93,22 +98,22 @@ final class DeclarativePipeline {
         model.withInstrumentationDevelopment(all.withJava(java));
     }
 
-    /** Those on the class path, and the ids. */
+    /** Loads the components on the class path, plus the id generator. */
     private static final class Components implements ComponentLoader {
-        private final ComponentLoader known =
+        private final ComponentLoader classPath =
                 ComponentLoader.forClassLoader(DeclarativePipeline.class.getClassLoader());
 
         @Override
         public <T> Iterable<T> load(Class<T> type) {
-            List<T> all = new ArrayList<>(ComponentLoader.loadList(known, type));
+            List<T> all = new ArrayList<>(ComponentLoader.loadList(classPath, type));
             if (type == ComponentProvider.class) {
-                all.add(type.cast(new Ids()));
+                all.add(type.cast(new DerivedIdsProvider()));
             }
             return all;
         }
     }
 
-    private static final class Ids implements ComponentProvider {
+    private static final class DerivedIdsProvider implements ComponentProvider {
         @Override
         public Class<IdGenerator> getType() {
             return IdGenerator.class;
@@ -120,7 +125,7 @@ final class DeclarativePipeline {
         }
 
         @Override
-        public Object create(DeclarativeConfigProperties none) {
+        public Object create(DeclarativeConfigProperties properties) {
             return new DerivedIds();
         }
     }

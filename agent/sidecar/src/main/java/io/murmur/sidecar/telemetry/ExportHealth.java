@@ -13,43 +13,43 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /**
- * Whether the receiver of the agent's signals takes them. A receiver that is away is one trouble, however many attempts fail:
- * it begins with the first signals that do not arrive, and is over when metrics arrive and nothing else is refused. Metrics are
- * sent all the time, other signals only when there are any.
+ * Reports an outage of the OTLP receiver as one trouble, however many exports fail. The trouble starts with the first
+ * failed export. It ends when a metrics export succeeds and no other signal is being rejected, because only metrics are
+ * exported at regular intervals.
  */
 final class ExportHealth implements ExportListener {
-    /** Held here, since the JDK forgets the level of a logger that nobody holds. */
-    private static final List<Logger> SDK = Stream.of(
+    /** Strong references: the JDK drops the level of a logger that has been garbage collected. */
+    private static final List<Logger> SDK_LOGGERS = Stream.of(
                     "exporter", "sdk.trace.export", "sdk.metrics.export", "sdk.logs.export")
             .map(part -> Logger.getLogger("io.opentelemetry." + part))
             .toList();
 
-    /** A refusal that is older says nothing of the receiver as it is now. */
-    private static final long REFUSAL_NANOS = Duration.ofMinutes(1).toNanos();
+    /** How long a rejection counts against the receiver. */
+    private static final long REJECTION_TTL_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final String receiver;
     private final Troubles troubles;
     private final LongSupplier nanos;
-    /** When each kind of signals was refused last, where it was not taken since. */
-    private final Map<Kind, Long> refused = new EnumMap<>(Kind.class);
+    /** The time of the last rejection of each signal that has not been accepted since. */
+    private final Map<Kind, Long> rejectedNanos = new EnumMap<>(Kind.class);
 
-    private boolean away;
+    private boolean down;
     private long sinceNanos;
-    private long takenNanos;
-    /** Spans and log records that were sent in vain. */
+    private long lastSuccessNanos;
+    /** Spans and log records in failed exports. */
     private long undelivered;
-    /** Spans and log records that the SDK had no room for. */
+    /** Spans and log records that the SDK dropped because a queue was full. */
     private long dropped;
-    /** Both together before the trouble began. */
+    /** The sum of undelivered and dropped signals when the outage started. */
     private long lostBefore;
 
-    /** @param receiver its URL */
+    /** @param receiver the receiver's base URL */
     ExportHealth(String receiver, Troubles troubles, LongSupplier nanos) {
         this.receiver = receiver;
         this.troubles = troubles;
         this.nanos = nanos;
-        this.takenNanos = nanos.getAsLong();
-        SDK.forEach(logger -> logger.setLevel(Level.OFF)); // a stack trace for each attempt
+        this.lastSuccessNanos = nanos.getAsLong();
+        SDK_LOGGERS.forEach(logger -> logger.setLevel(Level.OFF)); // they log a stack trace for each attempt
     }
 
     @Override
@@ -58,51 +58,51 @@ final class ExportHealth implements ExportListener {
     }
 
     @Override
-    public Sending begin(Kind kind, int count) {
-        long beganNanos = nanos.getAsLong();
-        return new Sending() {
+    public Export start(Kind kind, int count) {
+        long startNanos = nanos.getAsLong();
+        return new Export() {
             @Override
-            public void taken() {
-                ExportHealth.this.taken(kind);
+            public void succeeded() {
+                ExportHealth.this.succeeded(kind);
             }
 
             @Override
-            public void failed(boolean answered, String why) {
-                ExportHealth.this.failed(kind, count, beganNanos, answered, why);
+            public void failed(boolean rejected, String reason) {
+                ExportHealth.this.failed(kind, count, startNanos, rejected, reason);
             }
         };
     }
 
-    private synchronized void failed(Kind kind, int count, long beganNanos, boolean answered, String why) {
+    private synchronized void failed(Kind kind, int count, long startNanos, boolean rejected, String reason) {
         long before = undelivered + dropped;
         undelivered += count;
-        if (answered) {
-            refused.put(kind, nanos.getAsLong());
-        } else if (beganNanos - takenNanos < 0) {
-            return; // the receiver was away then, and is back
+        if (rejected) {
+            rejectedNanos.put(kind, nanos.getAsLong());
+        } else if (startNanos - lastSuccessNanos < 0) {
+            return; // the export started during an outage that has since ended
         }
-        if (!away) {
-            away = true;
-            sinceNanos = beganNanos;
+        if (!down) {
+            down = true;
+            sinceNanos = startNanos;
             lostBefore = before;
         }
         troubles.begin(
                 Trouble.TELEMETRY,
-                "no telemetry arrives at " + receiver + kind.path() + ": " + why
-                        + ". The agent works on without it and keeps trying");
+                "cannot export telemetry to " + receiver + kind.path() + ": " + reason
+                        + ". The agent keeps running and retries");
     }
 
-    private synchronized void taken(Kind kind) {
+    private synchronized void succeeded(Kind kind) {
         long now = nanos.getAsLong();
-        takenNanos = now;
-        refused.remove(kind);
-        refused.values().removeIf(lastNanos -> now - lastNanos > REFUSAL_NANOS);
-        if (away && kind == Kind.METRICS && refused.isEmpty()) {
-            away = false;
+        lastSuccessNanos = now;
+        rejectedNanos.remove(kind);
+        rejectedNanos.values().removeIf(lastNanos -> now - lastNanos > REJECTION_TTL_NANOS);
+        if (down && kind == Kind.METRICS && rejectedNanos.isEmpty()) {
+            down = false;
             troubles.end(
                     Trouble.TELEMETRY,
-                    "telemetry arrives at " + receiver + " again, after " + time(Duration.ofNanos(now - sinceNanos))
-                            + ", in which " + lost(undelivered + dropped - lostBefore));
+                    "telemetry export to " + receiver + " recovered after " + time(Duration.ofNanos(now - sinceNanos))
+                            + "; " + lost(undelivered + dropped - lostBefore));
         }
     }
 

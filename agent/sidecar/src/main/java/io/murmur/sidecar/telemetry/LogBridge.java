@@ -18,32 +18,32 @@ import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 
 /**
- * The one place that all lines of the log pass: each is told as a log record within the span at work, and where there is
- * one the line on the console names it, so that either leads to the other.
+ * Emits every log line as an OpenTelemetry log record in the current span, and appends the span's ids to the console
+ * line so that logs and traces can be correlated.
  *
- * <p>The process has one log: a second bridge, of another agent in the same process, tells the same lines.
+ * <p>Logging is process-wide: if two agents share a process, both bridges emit every line.
  */
 final class LogBridge extends Handler implements AutoCloseable {
-    /** Everything of this software logs below this name. */
+    /** The parent of all of Murmur's loggers. */
     private static final String ROOT = "io.murmur";
 
     private final Logger logger;
     private final Formatter plain = new SimpleFormatter();
-    private final Map<Handler, Formatter> named = new HashMap<>();
+    private final Map<Handler, Formatter> originalFormatters = new HashMap<>();
 
     private LogBridge(Logger logger) {
         this.logger = logger;
     }
 
-    /** Begins to tell what is logged, until it is closed. */
+    /** Installs a bridge, which stays active until it is closed. */
     static LogBridge install(OpenTelemetry openTelemetry) {
         LogBridge bridge = new LogBridge(openTelemetry.getLogsBridge().get(Build.SCOPE));
         java.util.logging.Logger.getLogger(ROOT).addHandler(bridge);
         for (Handler console : java.util.logging.Logger.getLogger("").getHandlers()) {
             Formatter before = console.getFormatter();
-            if (!(console instanceof Console)) { // which names spans by itself
-                bridge.named.put(console, before);
-                console.setFormatter(new Named(before));
+            if (!(console instanceof Console)) { // Console adds the span ids itself
+                bridge.originalFormatters.put(console, before);
+                console.setFormatter(new SpanIdFormatter(before));
             }
         }
         return bridge;
@@ -51,16 +51,16 @@ final class LogBridge extends Handler implements AutoCloseable {
 
     @Override
     public void publish(LogRecord line) {
-        LogRecordBuilder told = logger.logRecordBuilder()
+        LogRecordBuilder builder = logger.logRecordBuilder()
                 .setTimestamp(line.getInstant())
                 .setSeverity(severity(line.getLevel()))
                 .setSeverityText(line.getLevel().getName())
                 .setContext(Context.current())
                 .setBody(plain.formatMessage(line));
         if (line.getThrown() != null) {
-            told.setException(line.getThrown());
+            builder.setException(line.getThrown());
         }
-        told.emit();
+        builder.emit();
     }
 
     private static Severity severity(Level level) {
@@ -74,20 +74,20 @@ final class LogBridge extends Handler implements AutoCloseable {
 
     @Override
     public void flush() {
-        // batches are the pipeline's
+        // the pipeline batches and flushes
     }
 
     @Override
     public void close() {
         java.util.logging.Logger.getLogger(ROOT).removeHandler(this);
-        named.forEach(Handler::setFormatter);
+        originalFormatters.forEach(Handler::setFormatter);
     }
 
-    /** A line of the console with the ids of the span at work behind it. */
-    private static final class Named extends Formatter {
+    /** Appends the current trace id and span id to a console line. */
+    private static final class SpanIdFormatter extends Formatter {
         private final Formatter line;
 
-        Named(Formatter line) {
+        SpanIdFormatter(Formatter line) {
             this.line = line;
         }
 

@@ -20,55 +20,55 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What one agent costs the documented Collector, in CPU time: that says how many it can carry, and does not depend on what
- * else the machine does. What was measured is added to {@code target/fleets.md}.
+ * Measures the CPU time that one agent costs the documented Collector. CPU time determines the Collector's capacity,
+ * and is independent of other load on the machine. Appends the results to {@code target/fleets.md}.
  */
 @Tag("campaign")
 class CostIT {
     private static final int AGENTS = Integer.getInteger("murmur.fleet", 1_000);
     private static final Duration INTERVAL = Duration.ofSeconds(20);
     private static final int SCRAPES = 5;
-    /** Longer than it takes: what was told once must stay to be seen. */
+    /** Longer than the test, so that no series expires before it is scraped. */
     private static final String KEEP = "exporters: {prometheus: {metric_expiration: 1h}}";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void exportsAreTakenAndScrapesShowThemAll() throws Exception {
-        try (Collector collector = new Collector(folder)) {
+    void acceptsEveryExportAndExposesEveryAgent() throws Exception {
+        try (Collector collector = new Collector(directory)) {
             Program collecting = collector.startAsGiven(KEEP);
             URI endpoint = URI.create(collector.endpoint());
-            Payload payload = new Payload(endpoint.getAuthority(), Portrait.take(folder, Map.of()));
+            Payload payload = new Payload(endpoint.getAuthority(), ExportTemplate.capture(directory, Map.of()));
             double before = Usage.cpu(collecting);
-            long taken = 0;
+            long accepted = 0;
             try (Fleet fleet = new Fleet(
                     new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), AGENTS, payload, INTERVAL)) {
-                while (taken < 2L * AGENTS) {
+                while (accepted < 2L * AGENTS) {
                     collecting.endsWithin(Duration.ofSeconds(1));
-                    Fleet.Outcome outcome = fleet.look();
-                    taken += outcome.taken();
-                    assertEquals(0, outcome.refused(), outcome.toString());
+                    Fleet.Outcome outcome = fleet.drainOutcome();
+                    accepted += outcome.accepted();
+                    assertEquals(0, outcome.rejected(), outcome.toString());
                 }
             }
-            collecting.endsWithin(Duration.ofSeconds(3)); // its batches
-            double told = Usage.cpu(collecting);
-            long shown = 0;
+            collecting.endsWithin(Duration.ofSeconds(3)); // let it flush its batches
+            double afterExports = Usage.cpu(collecting);
+            long scraped = 0;
             for (int i = 0; i < SCRAPES; i++) {
-                shown = scrape(URI.create("http://127.0.0.1:" + collector.metricsPort() + "/metrics"));
+                scraped = scrape(URI.create("http://127.0.0.1:" + collector.metricsPort() + "/metrics"));
             }
-            Usage.note("| %,d | %d | %.2f ms an export | %.2f s a scrape | %,d MiB |"
+            Usage.append("| %,d | %d | %.2f ms an export | %.2f s a scrape | %,d MiB |"
                     .formatted(
                             AGENTS,
                             payload.series(),
-                            (told - before) / taken * 1e3,
-                            (Usage.cpu(collecting) - told) / SCRAPES,
+                            (afterExports - before) / accepted * 1e3,
+                            (Usage.cpu(collecting) - afterExports) / SCRAPES,
                             Usage.memory(collecting)));
-            assertEquals(AGENTS, shown, "agents that Prometheus sees");
+            assertEquals(AGENTS, scraped, "agents that Prometheus sees");
         }
     }
 
-    /** Reads all as Prometheus does, and returns how many agents there are. */
+    /** Scrapes as Prometheus does, and returns the number of agents. */
     private static long scrape(URI metrics) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(metrics)
                 .header("Accept", "application/openmetrics-text;version=1.0.0")

@@ -14,27 +14,28 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Synthetic agents that tell a Collector their metrics, each on a connection of its own and at a time of its own. */
+/** Synthetic agents that export metrics to a Collector, each on its own connection and at its own offset. */
 final class Fleet implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 10_000; // an agent's exporter
+    private static final int TIMEOUT_MILLIS = 10_000; // as in an agent's exporter
 
     private final InetSocketAddress collector;
     private final Payload payload;
     private final Agent[] agents;
     private final long intervalNanos;
     private final ExecutorService exports = Executors.newVirtualThreadPerTaskExecutor();
-    private final Thread pace = Thread.ofPlatform().daemon().name("pace").unstarted(this::run);
-    private final AtomicLong taken = new AtomicLong();
-    private final AtomicLong refused = new AtomicLong();
+    private final Thread scheduler =
+            Thread.ofPlatform().daemon().name("scheduler").unstarted(this::run);
+    private final AtomicLong accepted = new AtomicLong();
+    private final AtomicLong rejected = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final AtomicLong slowestNanos = new AtomicLong();
     private volatile boolean closed;
 
     /**
-     * A fleet that begins to tell.
+     * Starts exporting.
      *
-     * @param collector where it takes OTLP over HTTP
-     * @param payload what each of them tells
+     * @param collector the Collector's OTLP/HTTP address
+     * @param payload what each agent exports
      */
     Fleet(InetSocketAddress collector, int agents, Payload payload, Duration interval) {
         this.collector = collector;
@@ -44,14 +45,14 @@ final class Fleet implements AutoCloseable {
         for (int i = 0; i < agents; i++) {
             this.agents[i] = new Agent(i);
         }
-        pace.start();
+        scheduler.start();
     }
 
-    /** Has every agent export once an interval, all of them evenly spread over it. */
+    /** Schedules one export per agent per interval, spread evenly. */
     private void run() {
-        long begin = System.nanoTime();
+        long start = System.nanoTime();
         for (long turn = 0; !closed; turn++) {
-            long due = begin + turn * intervalNanos / agents.length;
+            long due = start + turn * intervalNanos / agents.length;
             while (due - System.nanoTime() > 0 && !closed) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }
@@ -61,34 +62,34 @@ final class Fleet implements AutoCloseable {
         }
     }
 
-    /** What came of all exports since the last look. */
-    Outcome look() {
+    /** Returns the export outcomes since the previous call, and resets them. */
+    Outcome drainOutcome() {
         return new Outcome(
-                taken.getAndSet(0),
-                refused.getAndSet(0),
+                accepted.getAndSet(0),
+                rejected.getAndSet(0),
                 failed.getAndSet(0),
                 Duration.ofNanos(slowestNanos.getAndSet(0)));
     }
 
     /**
-     * What came of exports.
+     * Export outcomes.
      *
-     * @param refused answered with another status than 200
-     * @param failed not answered, or not begun since the one before was under way
+     * @param rejected exports whose response status was not 200
+     * @param failed exports without a response, or skipped because the previous one was still in progress
      */
-    record Outcome(long taken, long refused, long failed, Duration slowest) {}
+    record Outcome(long accepted, long rejected, long failed, Duration slowest) {}
 
     @Override
     public void close() {
         closed = true;
-        LockSupport.unpark(pace);
+        LockSupport.unpark(scheduler);
         exports.shutdownNow();
         for (Agent agent : agents) {
-            agent.hangUp();
+            agent.disconnect();
         }
     }
 
-    /** One that exports again on the connection that it has, as OpenTelemetry's exporter does. */
+    /** Reuses its connection, as OpenTelemetry's exporter does. */
     private final class Agent {
         private final int number;
         private final AtomicLong exported = new AtomicLong();
@@ -105,54 +106,54 @@ final class Fleet implements AutoCloseable {
                 return;
             }
             busy = true;
-            long begin = System.nanoTime();
+            long start = System.nanoTime();
             try {
-                (tell() == 200 ? taken : refused).incrementAndGet();
-                slowestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
-            } catch (IOException noAnswer) {
-                hangUp();
+                (send() == 200 ? accepted : rejected).incrementAndGet();
+                slowestNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
+            } catch (IOException noResponse) {
+                disconnect();
                 failed.incrementAndGet();
             } finally {
                 busy = false;
             }
         }
 
-        private int tell() throws IOException {
+        private int send() throws IOException {
             byte[] request = payload.of(number, exported.incrementAndGet());
             Socket open = connection;
             if (open != null) {
                 try {
-                    return ask(open, request);
+                    return roundTrip(open, request);
                 } catch (IOException closedMeanwhile) {
-                    hangUp();
+                    disconnect();
                 }
             }
             open = new Socket();
             connection = open;
-            open.setSoTimeout(PATIENCE_MILLIS);
+            open.setSoTimeout(TIMEOUT_MILLIS);
             open.setTcpNoDelay(true);
-            open.connect(collector, PATIENCE_MILLIS);
-            return ask(open, request);
+            open.connect(collector, TIMEOUT_MILLIS);
+            return roundTrip(open, request);
         }
 
-        private static int ask(Socket open, byte[] request) throws IOException {
+        private static int roundTrip(Socket open, byte[] request) throws IOException {
             open.getOutputStream().write(request);
-            InputStream answer = new BufferedInputStream(open.getInputStream(), 512);
-            int status = Integer.parseInt(line(answer).split(" ", 3)[1]);
+            InputStream response = new BufferedInputStream(open.getInputStream(), 512);
+            int status = Integer.parseInt(line(response).split(" ", 3)[1]);
             int length = 0;
-            for (String header = line(answer); !header.isEmpty(); header = line(answer)) {
+            for (String header = line(response); !header.isEmpty(); header = line(response)) {
                 if (header.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
                     length = Integer.parseInt(
                             header.substring("content-length:".length()).strip());
                 }
             }
-            answer.skipNBytes(length);
+            response.skipNBytes(length);
             return status;
         }
 
-        private static String line(InputStream answer) throws IOException {
+        private static String line(InputStream response) throws IOException {
             StringBuilder line = new StringBuilder();
-            for (int next = answer.read(); next != '\n'; next = answer.read()) {
+            for (int next = response.read(); next != '\n'; next = response.read()) {
                 if (next < 0) {
                     throw new EOFException();
                 }
@@ -161,14 +162,14 @@ final class Fleet implements AutoCloseable {
             return line.toString().strip();
         }
 
-        void hangUp() {
+        void disconnect() {
             Socket open = connection;
             connection = null;
             if (open != null) {
                 try {
                     open.close();
                 } catch (IOException gone) {
-                    // as wanted
+                    // the socket is being discarded
                 }
             }
         }

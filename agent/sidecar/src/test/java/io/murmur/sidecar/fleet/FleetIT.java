@@ -20,18 +20,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * How many agents one Collector carries. The Collector and Prometheus are real and set up as documented, with the rules; the
- * agents are synthetic and tell what a real one told. What was measured is added to {@code target/fleets.md}.
+ * Measures how many agents one Collector can handle. The Collector and Prometheus are real, with the documented
+ * configuration and rules. Synthetic agents replay a real agent's metrics. Appends the results to
+ * {@code target/fleets.md}.
  *
- * <p>{@code -Dmurmur.fleet=2000,4000} names other sizes, {@code -Dmurmur.interval=60} other seconds between two exports and
- * two scrapes, {@code -Dmurmur.metrics=all} another set of metrics.
+ * <p>{@code -Dmurmur.fleet=2000,4000} sets the sizes, {@code -Dmurmur.interval=60} the export and scrape interval in
+ * seconds, and {@code -Dmurmur.metrics=all} the metric set.
  */
 @Tag("campaign")
 class FleetIT {
-    private static final Pace PACE = Pace.ofProperty(15);
+    private static final Intervals INTERVALS = Intervals.ofProperty(15);
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     static IntStream sizes() {
         return Stream.of(System.getProperty("murmur.fleet", "1000").split(",", -1))
@@ -40,45 +41,45 @@ class FleetIT {
 
     @ParameterizedTest
     @MethodSource("sizes")
-    void prometheusReadsAllWithinItsIntervalAndNothingIsRefused(int agents) throws Exception {
-        try (Collector collector = new Collector(folder)) {
-            Program collecting =
-                    collector.startAsGiven("exporters: {prometheus: {metric_expiration: " + PACE.expiration() + "}}");
-            ObjectNode users = PACE.prometheus(folder);
-            Prometheus.aim(users, "swarm", List.of(collector.metricsPort()));
-            Prometheus.aim(users, "collector", List.of(collector.ownPort()));
+    void scrapesFinishWithinTheIntervalAndNoExportIsRejected(int agents) throws Exception {
+        try (Collector collector = new Collector(directory)) {
+            Program collecting = collector.startAsGiven(
+                    "exporters: {prometheus: {metric_expiration: " + INTERVALS.expiration() + "}}");
+            ObjectNode configuration = INTERVALS.prometheus(directory);
+            Prometheus.setTargets(configuration, "swarm", List.of(collector.metricsPort()));
+            Prometheus.setTargets(configuration, "collector", List.of(collector.ownPort()));
             URI endpoint = URI.create(collector.endpoint());
-            Payload payload = new Payload(endpoint.getAuthority(), Portrait.take(folder, metrics()));
-            try (Prometheus prometheus = Prometheus.start(folder, users);
+            Payload payload = new Payload(endpoint.getAuthority(), ExportTemplate.capture(directory, metrics()));
+            try (Prometheus prometheus = Prometheus.start(directory, configuration);
                     Fleet fleet = new Fleet(
                             new InetSocketAddress(endpoint.getHost(), endpoint.getPort()),
                             agents,
                             payload,
-                            PACE.interval())) {
-                prometheus.program().endsWithin(PACE.warmUp());
-                fleet.look();
+                            INTERVALS.interval())) {
+                prometheus.program().endsWithin(INTERVALS.warmUp());
+                fleet.drainOutcome();
                 double collected = Usage.cpu(collecting);
                 double scraped = Usage.cpu(prometheus.program());
-                prometheus.program().endsWithin(PACE.measured());
-                Fleet.Outcome outcome = fleet.look();
-                double seconds = PACE.measured().toSeconds();
+                prometheus.program().endsWithin(INTERVALS.measured());
+                Fleet.Outcome outcome = fleet.drainOutcome();
+                double seconds = INTERVALS.measured().toSeconds();
                 double slowest = value(prometheus, "max_over_time(scrape_duration_seconds{job=\"swarm\"}");
                 double samples = value(prometheus, "min_over_time(scrape_samples_scraped{job=\"swarm\"}");
-                Usage.note("| %,d | %d | %d s | %.1f s | %.2f | %.2f | %,d MiB | %,d MiB | %,d | %,d |"
+                Usage.append("| %,d | %d | %d s | %.1f s | %.2f | %.2f | %,d MiB | %,d MiB | %,d | %,d |"
                         .formatted(
                                 agents,
                                 payload.series(),
-                                PACE.interval().toSeconds(),
+                                INTERVALS.interval().toSeconds(),
                                 slowest,
                                 (Usage.cpu(collecting) - collected) / seconds,
                                 (Usage.cpu(prometheus.program()) - scraped) / seconds,
                                 Usage.memory(collecting),
                                 Usage.memory(prometheus.program()),
-                                outcome.refused(),
+                                outcome.rejected(),
                                 outcome.failed()));
-                assertEquals(0, outcome.refused() + outcome.failed(), outcome.toString());
+                assertEquals(0, outcome.rejected() + outcome.failed(), outcome.toString());
                 assertEquals((double) agents * payload.series(), samples, "series that Prometheus reads");
-                assertTrue(slowest < PACE.interval().toSeconds(), slowest + " s are longer than the interval");
+                assertTrue(slowest < INTERVALS.interval().toSeconds(), slowest + " s are longer than the interval");
             }
         }
     }
@@ -89,7 +90,7 @@ class FleetIT {
     }
 
     private static double value(Prometheus prometheus, String expression) throws Exception {
-        return prometheus.query(expression + "[" + PACE.measured().toSeconds() + "s])").stream()
+        return prometheus.query(expression + "[" + INTERVALS.measured().toSeconds() + "s])").stream()
                 .mapToDouble(Prometheus.Sample::value)
                 .findFirst()
                 .orElse(Double.NaN);

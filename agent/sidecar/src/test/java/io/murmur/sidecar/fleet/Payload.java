@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The HTTP request by which an agent tells its metrics, encoded once. What differs between agents and times has a fixed
- * length and is written over a mark, so that ten thousand agents cost the machine little beside the Collector.
+ * An agent's metrics export as a pre-encoded HTTP request. Fields that vary by agent or time have a fixed length and
+ * overwrite a marker, so that ten thousand agents take little CPU from the Collector.
  */
 final class Payload {
     private static final long TIME = 0x7A11_E5C0_FFEE_0123L;
@@ -38,16 +38,16 @@ final class Payload {
     private final List<Integer> names;
 
     /**
-     * Encodes it.
+     * Encodes the request.
      *
-     * @param host where it is sent, host:port
-     * @param told by a real agent
+     * @param host the destination, as host:port
+     * @param export a real agent's export
      */
-    Payload(String host, ExportMetricsServiceRequest told) {
-        ExportMetricsServiceRequest.Builder marked = told.toBuilder();
+    Payload(String host, ExportMetricsServiceRequest export) {
+        ExportMetricsServiceRequest.Builder marked = export.toBuilder();
         marked.getResourceMetricsBuilderList().forEach(Payload::mark);
         series = 1 // target_info
-                + told.getResourceMetricsList().stream()
+                + export.getResourceMetricsList().stream()
                         .flatMap(resource -> resource.getScopeMetricsList().stream())
                         .flatMap(scope -> scope.getMetricsList().stream())
                         .mapToInt(Payload::series)
@@ -60,13 +60,13 @@ final class Payload {
                 .put(head)
                 .put(body)
                 .array();
-        times = places(little(8).putLong(TIME).array());
-        counts = places(little(8).putLong(COUNT).array());
-        ids = places(ID.getBytes(StandardCharsets.US_ASCII));
-        names = places(NAME.getBytes(StandardCharsets.US_ASCII));
+        times = offsets(little(8).putLong(TIME).array());
+        counts = offsets(little(8).putLong(COUNT).array());
+        ids = offsets(ID.getBytes(StandardCharsets.US_ASCII));
+        names = offsets(NAME.getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** How many series Prometheus sees of an agent. */
+    /** Returns the number of Prometheus series per agent. */
     int series() {
         return series;
     }
@@ -75,7 +75,7 @@ final class Payload {
         return metric.getSum().getDataPointsCount()
                 + metric.getGauge().getDataPointsCount()
                 + metric.getHistogram().getDataPointsList().stream()
-                        .mapToInt(point -> point.getBucketCountsCount() + 2) // its sum and its count
+                        .mapToInt(point -> point.getBucketCountsCount() + 2) // plus _sum and _count
                         .sum();
     }
 
@@ -92,7 +92,7 @@ final class Payload {
         }
     }
 
-    /** All counters grow; everything else stays as the real agent told it. */
+    /** Marks timestamps and counters as variable. Other values stay as the real agent exported them. */
     private static void mark(Metric.Builder metric) {
         switch (metric.getDataCase()) {
             case SUM ->
@@ -113,7 +113,7 @@ final class Payload {
                         point.setBucketCounts(i, i == 0 ? COUNT : 0);
                     }
                 });
-            default -> throw new IllegalArgumentException("agents tell no " + metric.getDataCase());
+            default -> throw new IllegalArgumentException("unexpected metric type " + metric.getDataCase());
         }
     }
 
@@ -121,7 +121,7 @@ final class Payload {
         return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private List<Integer> places(byte[] mark) {
+    private List<Integer> offsets(byte[] mark) {
         List<Integer> found = new ArrayList<>();
         for (int at = 0; at <= request.length - mark.length; at++) {
             if (ByteBuffer.wrap(request, at, mark.length).equals(ByteBuffer.wrap(mark))) {
@@ -131,17 +131,17 @@ final class Payload {
         return found;
     }
 
-    /** What an agent sends now, whose counters stand at {@code count}. */
+    /** Returns an agent's request for the current time, with all counters at {@code count}. */
     byte[] of(int agent, long count) {
-        byte[] told = request.clone();
-        ByteBuffer numbers = ByteBuffer.wrap(told).order(ByteOrder.LITTLE_ENDIAN);
+        byte[] export = request.clone();
+        ByteBuffer numbers = ByteBuffer.wrap(export).order(ByteOrder.LITTLE_ENDIAN);
         long now = System.currentTimeMillis() * 1_000_000;
         times.forEach(at -> numbers.putLong(at, now));
         counts.forEach(at -> numbers.putLong(at, count));
         byte[] id = "%016x".formatted(agent * 0x9E37_79B9_7F4A_7C15L).getBytes(StandardCharsets.US_ASCII);
-        ids.forEach(at -> System.arraycopy(id, 0, told, at, id.length));
+        ids.forEach(at -> System.arraycopy(id, 0, export, at, id.length));
         byte[] name = "agent-%06d".formatted(agent).getBytes(StandardCharsets.US_ASCII);
-        names.forEach(at -> System.arraycopy(name, 0, told, at, name.length));
-        return told;
+        names.forEach(at -> System.arraycopy(name, 0, export, at, name.length));
+        return export;
     }
 }

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.Stream;
 
-/** What a program takes of its machine, and where that is noted. */
+/** Measures a process's resource usage and stores the results. */
 final class Usage {
     private static final Path TABLE = Path.of("target", "fleets.md");
 
     private Usage() {}
 
-    /** CPU seconds that a process has used. */
+    /** Returns the CPU seconds that a process has used. */
     static double cpu(Program program) {
         return ProcessHandle.of(program.pid())
                 .flatMap(process -> process.info().totalCpuDuration())
@@ -21,7 +21,7 @@ final class Usage {
                 .orElse(Double.NaN);
     }
 
-    /** The most memory that a process has had, in MiB. */
+    /** Returns a process's peak resident memory, in MiB. */
     static long memory(Program program) throws IOException {
         try (Stream<String> lines = Files.lines(Path.of("/proc/" + program.pid() + "/status"))) {
             return lines.filter(line -> line.startsWith("VmHWM:"))
@@ -31,8 +31,8 @@ final class Usage {
         }
     }
 
-    /** Adds a line to the table of what was measured. */
-    static void note(String line) throws IOException {
+    /** Appends a row to the results table. */
+    static void append(String line) throws IOException {
         Files.writeString(TABLE, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 }

@@ -1,4 +1,4 @@
-/** How many agents one Collector carries: synthetic agents that tell what real ones do. */
+/** Collector capacity tests, with synthetic agents that replay a real agent's metrics. */
 @NullMarked
 package io.murmur.sidecar.fleet;
 

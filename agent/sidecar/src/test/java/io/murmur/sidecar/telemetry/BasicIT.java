@@ -14,37 +14,39 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Agents with the basic metrics tell everything that the alerts and the overview dashboard ask for. */
+/** The basic metric set has every series that the alerts and the overview dashboard query. */
 class BasicIT {
     private static final String OVERVIEW = "Murmur / Overview";
-    /** Names of labels, which look like names of metrics. */
+    /** Label names, which would otherwise be mistaken for metric names. */
     private static final Pattern LABELS =
             Pattern.compile("\\b(by|on|group_left|group_right) *\\([^)]*\\)|\"murmur_\\w+\"|ALERTS\\{[^}]*}");
 
     private static final Pattern SERIES = Pattern.compile("(?<![:\\w])(murmur|jvm|otel)_\\w+(\\{[^}]*})?");
-    /** Only told when a member died, a span was lost or a pattern is seen, or in a swarm with voters, passports or a ledger. */
-    private static final Pattern MISHAP = Pattern.compile(
+    /**
+     * Series that exist only after a death, a lost span or a pattern, or in a swarm with voters, passports or a ledger.
+     */
+    private static final Pattern CONDITIONAL = Pattern.compile(
             "murmur_member_dead|error_type|murmur_(agent_voter|decision_|question_|passport_|ledger_|swarm_patterns)");
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
-    void alertsAndTheOverviewFindEverySeriesTheyAskFor() throws Exception {
-        try (Collector collector = new Collector(folder);
+    void alertsAndTheOverviewFindEverySeriesTheyQuery() throws Exception {
+        try (Collector collector = new Collector(directory);
                 Observed swarm = new Observed(Topology.HIERARCHICAL)) {
             Program run = collector.start();
-            try (Prometheus prometheus = Prometheus.start(folder, collector.metricsPort())) {
+            try (Prometheus prometheus = Prometheus.start(directory, collector.metricsPort())) {
                 for (int i = 0; i < 2; i++) {
                     swarm.join(new TelemetryConfig(
                             collector.endpoint(), ConfigDuration.parse("500ms"), "", "", 1, 1, 1_000, 8));
                 }
-                run.await("both know both", swarm::complete);
-                Set<String> asked = asked(prometheus);
-                assertTrue(asked.size() > 30, asked.toString());
+                run.await("membership converges", swarm::complete);
+                Set<String> queried = queried(prometheus);
+                assertTrue(queried.size() > 30, queried.toString());
                 prometheus.program().awaitNone("series of the basic set", () -> {
                     Set<String> missing = new TreeSet<>();
-                    for (String series : asked) {
+                    for (String series : queried) {
                         if (prometheus.query(series).isEmpty()) {
                             missing.add(series);
                         }
@@ -55,7 +57,7 @@ class BasicIT {
         }
     }
 
-    private static Set<String> asked(Prometheus prometheus) throws Exception {
+    private static Set<String> queried(Prometheus prometheus) throws Exception {
         Set<String> queries = new TreeSet<>();
         Dashboards.panels().stream()
                 .filter(panel -> panel.title().startsWith(OVERVIEW))
@@ -68,7 +70,7 @@ class BasicIT {
             SERIES.matcher(LABELS.matcher(query).replaceAll(""))
                     .results()
                     .map(found -> found.group())
-                    .filter(found -> !MISHAP.matcher(found).find())
+                    .filter(found -> !CONDITIONAL.matcher(found).find())
                     .forEach(series::add);
         }
         return series;

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One chain as a user has it: five agents, the real Collector, the real Prometheus, the queries of the dashboards. There
- * are some writes, and one agent is killed.
+ * Tests the whole chain: five agents, a real Collector, a real Prometheus and the dashboards' queries. The setup writes
+ * some entries and kills one agent.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ChainIT {
@@ -41,7 +41,7 @@ class ChainIT {
     private static final int WRITES = 20;
 
     @TempDir
-    private static Path folder = Path.of("");
+    private static Path directory = Path.of("");
 
     private static final List<AutoCloseable> PARTS = new ArrayList<>();
     private static OtlpReceiver receiver;
@@ -53,18 +53,19 @@ class ChainIT {
     static void start() throws Exception {
         Program.onThePath("prometheus");
         receiver = part(new OtlpReceiver());
-        Collector collector = part(new Collector(folder));
-        List<String> more = new ArrayList<>(List.of(Collector.onwards(receiver.endpoint()), Collector.spansByAgent()));
+        Collector collector = part(new Collector(directory));
+        List<String> more =
+                new ArrayList<>(List.of(Collector.forwardTo(receiver.endpoint()), Collector.spansByAgent()));
         if (Weaver.installed()) {
-            weaver = part(Weaver.start(folder));
+            weaver = part(Weaver.start(directory));
             more.add(weaver.onwards("otlp_http/onwards"));
         }
         collector.start(more.toArray(String[]::new));
-        prometheus = part(Prometheus.start(folder, collector.metricsPort()));
-        swarm = part(ProcessSwarm.start(folder, collector.endpoint(), NAMES));
-        // a rate is between two points: what is told once only has none
+        prometheus = part(Prometheus.start(directory, collector.metricsPort()));
+        swarm = part(ProcessSwarm.start(directory, collector.endpoint(), NAMES));
+        // a rate needs two samples
         write();
-        prometheus.program().await("all hold all", ChainIT::allHoldAll);
+        prometheus.program().await("every agent has every entry", ChainIT::converged);
         write();
         assertEquals(200, swarm.members().getFirst().delete("key-0"));
         prometheus
@@ -72,8 +73,8 @@ class ChainIT {
                 .await("a count of the swarm", () -> swarm.members().getFirst().get("/v1/count") == 200);
         swarm.found();
         assertEquals(200, swarm.members().getLast().put("key-1", "followed", "traceparent", TRACEPARENT));
-        // whoever is killed tells nothing that it has not told
-        receiver.await("the write and who applied it", () -> trace().size() >= NAMES.size() + 1);
+        // a killed agent loses its unexported spans
+        receiver.await("the spans of the write", () -> trace().size() >= NAMES.size() + 1);
         swarm.members().get(VICTIM).program().kill();
     }
 
@@ -83,12 +84,12 @@ class ChainIT {
         }
     }
 
-    /** What was written once is no rate any more if a busy machine looks late, and its exemplar may have been missed. */
+    /** On a busy machine, earlier writes may have left the rate window, and their exemplars may have been missed. */
     private static void writeAgain() throws Exception {
         assertEquals(200, swarm.running().getFirst().put("key-1", "value"));
     }
 
-    private static boolean allHoldAll() throws Exception {
+    private static boolean converged() throws Exception {
         return instances("murmur_state_size == " + WRITES).equals(ids(swarm.members()));
     }
 
@@ -105,15 +106,15 @@ class ChainIT {
     }
 
     @Test
-    void theTraceOfOneWriteReachesAllFiveBehindTheCollector() {
+    void oneWriteIsTracedThroughAllFiveAgents() {
         List<Told> all = trace();
         assertEquals(ids(swarm.members()), all.stream().map(Told::agent).collect(Collectors.toSet()));
         Told create = all.stream()
-                .filter(told -> told.span().getKind() == SpanKind.SPAN_KIND_PRODUCER)
+                .filter(received -> received.span().getKind() == SpanKind.SPAN_KIND_PRODUCER)
                 .findFirst()
                 .orElseThrow();
         List<Told> applied = all.stream()
-                .filter(told -> told.span().getKind() == SpanKind.SPAN_KIND_CONSUMER)
+                .filter(received -> received.span().getKind() == SpanKind.SPAN_KIND_CONSUMER)
                 .toList();
         assertEquals(NAMES.size() - 1, applied.size());
         for (Told process : applied) {
@@ -124,7 +125,7 @@ class ChainIT {
 
     private static List<Told> trace() {
         return receiver.spans().stream()
-                .filter(told -> told.trace().equals(TRACE))
+                .filter(received -> received.trace().equals(TRACE))
                 .toList();
     }
 
@@ -133,7 +134,7 @@ class ChainIT {
     }
 
     @Test
-    void theFourSeeThatOneIsDead() throws Exception {
+    void everySurvivorReportsTheDeadMember() throws Exception {
         String dead = "murmur_membership_size{murmur_member_state=\"dead\"} == 1";
         prometheus.program().await("the dead one", () -> instances(dead).equals(ids(swarm.running())));
     }
@@ -168,24 +169,24 @@ class ChainIT {
     }
 
     @Test
-    void theDashboardsAskForNothingThatIsCalledOtherwise() throws Exception {
-        Set<String> asked = new TreeSet<>();
-        Dashboards.panels().forEach(panel -> asked.addAll(panel.metrics()));
-        asked.removeIf(metric -> metric.startsWith("murmur_ledger_")); // these agents have none: see LedgerSwarmIT
-        prometheus.program().awaitNone("metrics that are told", () -> {
-            Set<String> untold = new TreeSet<>(asked);
-            prometheus.get("/api/v1/label/__name__/values").forEach(name -> untold.remove(name.asText()));
-            return untold;
+    void everyMetricThatDashboardsQueryExists() throws Exception {
+        Set<String> queried = new TreeSet<>();
+        Dashboards.panels().forEach(panel -> queried.addAll(panel.metrics()));
+        queried.removeIf(metric -> metric.startsWith("murmur_ledger_")); // no ledger here: see LedgerSwarmIT
+        prometheus.program().awaitNone("exported metrics", () -> {
+            Set<String> missing = new TreeSet<>(queried);
+            prometheus.get("/api/v1/label/__name__/values").forEach(name -> missing.remove(name.asText()));
+            return missing;
         });
     }
 
     @Test
-    void rulesAreEvaluatedAndTheDeadAgentIsAboutToBeTold() throws Exception {
+    void rulesEvaluateAndTheDeadMemberRaisesAnAlert() throws Exception {
         prometheus.program().awaitNone("rules that work", () -> {
             List<String> wrong = new ArrayList<>();
             for (JsonNode group : prometheus.get("/api/v1/rules").get("groups")) {
                 for (JsonNode rule : group.get("rules")) {
-                    if (!isWell(rule)) {
+                    if (!isHealthy(rule)) {
                         wrong.add(rule.toString());
                     }
                 }
@@ -198,8 +199,8 @@ class ChainIT {
         });
     }
 
-    /** Whether a rule was evaluated without an error, and what it records is there. */
-    private static boolean isWell(JsonNode rule) throws Exception {
+    /** Returns whether a rule evaluates without error and, if it is a recording rule, has produced a series. */
+    private static boolean isHealthy(JsonNode rule) throws Exception {
         boolean recorded = !rule.get("type").asText().equals("recording")
                 || !prometheus.query(rule.get("name").asText()).isEmpty();
         return recorded && rule.get("health").asText().equals("ok");
@@ -207,26 +208,26 @@ class ChainIT {
 
     @Test
     void anExemplarLeadsFromAMetricToATrace() throws Exception {
-        String asked = "/api/v1/query_exemplars?start=0&end=4000000000&query="
+        String queried = "/api/v1/query_exemplars?start=0&end=4000000000&query="
                 + Prometheus.encoded("murmur_gossip_propagation_delay_seconds_bucket");
-        prometheus.program().await("an exemplar of a trace that was told", () -> {
+        prometheus.program().await("an exemplar of an exported trace", () -> {
             writeAgain();
-            Set<String> told = receiver.spans().stream().map(Told::trace).collect(Collectors.toSet());
-            return prometheus.get(asked).findValuesAsText("trace_id").stream().anyMatch(told::contains);
+            Set<String> received = receiver.spans().stream().map(Told::trace).collect(Collectors.toSet());
+            return prometheus.get(queried).findValuesAsText("trace_id").stream().anyMatch(received::contains);
         });
     }
 
-    /** Late: only who has stopped counts no further. */
+    /** Runs late because it stops the agents, which freezes their counters. */
     @Test
     @Order(Integer.MAX_VALUE - 1)
-    void whatTheCollectorCountsOfSpansIsWhatAgentsCounted() throws Exception {
+    void spanMetricsMatchTheAgentsOwnCounts() throws Exception {
         List<Member> remaining = swarm.running();
         assertEquals(NAMES.size() - 1, remaining.size());
         swarm.leave();
         prometheus.program().awaitNone("counts that agree", () -> {
             assertFalse(instances("murmur_gossip_rounds_total").isEmpty(), "the series ended before they agreed");
             List<String> different = new ArrayList<>();
-            for (Red red : Red.ALL) {
+            for (RedMetric red : RedMetric.ALL) {
                 for (Member member : remaining) {
                     red.difference(prometheus, member.id()).ifPresent(different::add);
                 }
@@ -235,7 +236,7 @@ class ChainIT {
         });
     }
 
-    /** The last, to see everything. */
+    /** Runs last, so that Weaver sees every signal. */
     @Test
     @Order(Integer.MAX_VALUE)
     void weaverSeesFiveAgentsBehindTheCollectorAndFindsNoViolation() throws Exception {

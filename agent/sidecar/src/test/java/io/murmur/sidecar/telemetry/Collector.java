@@ -9,79 +9,79 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The real OpenTelemetry Collector with the configuration that users are given, at ports of its own. */
+/** A real OpenTelemetry Collector with the shipped configuration, on free ports. */
 public final class Collector implements AutoCloseable {
-    /** What is built of builder.yaml, beside this configuration. */
+    /** The binary is built from builder.yaml in the same directory. */
     private static final Path CONFIGURATION =
             Path.of("../telemetry/collector/collector.yaml").toAbsolutePath();
 
-    private static final String HASTE = """
+    private static final String SHORT_INTERVALS = """
             processors: {batch: {timeout: 100ms}}
             connectors: {span_metrics: {metrics_flush_interval: 500ms, metrics_expiration: 30s}}
             exporters: {prometheus: {metric_expiration: 30s}}
             """;
 
-    private final Path folder;
+    private final Path directory;
     private final String binary = Program.onThePath("otelcol");
     private final List<Integer> ports = Ports.free(5);
     private final List<Program> runs = new ArrayList<>();
 
     /**
-     * One that does not run yet.
+     * Prepares a Collector without starting it.
      *
-     * @param folder for its files
+     * @param directory the directory for its files
      */
-    public Collector(Path folder) {
-        this.folder = folder;
+    public Collector(Path directory) {
+        this.directory = directory;
     }
 
-    /** Where agents send to, whether it runs or not. */
+    /** Returns the OTLP endpoint, even while the Collector is stopped. */
     public String endpoint() {
         return "http://127.0.0.1:" + ports.get(0);
     }
 
-    /** Where Prometheus scrapes it. */
+    /** Returns the port that exposes the agents' metrics. */
     public int metricsPort() {
         return ports.get(1);
     }
 
-    /** Where Prometheus reads what the Collector tells of itself. */
+    /** Returns the port that exposes the Collector's internal metrics. */
     public int ownPort() {
         return ports.get(4);
     }
 
     /**
-     * Runs until it is ready, faster than the user's, so that a test need not wait.
+     * Starts the Collector with short intervals, and waits until it is ready.
      *
-     * @param more configurations that are merged into the first, in order
+     * @param more configurations to merge into the shipped one, in order
      */
     Program start(String... more) throws Exception {
-        List<String> all = new ArrayList<>(List.of(HASTE));
+        List<String> all = new ArrayList<>(List.of(SHORT_INTERVALS));
         all.addAll(List.of(more));
         return startAsGiven(all.toArray(String[]::new));
     }
 
     /**
-     * Runs until it is ready. Nothing differs from the user's but its ports.
+     * Starts the Collector with only its ports changed, and waits until it is ready.
      *
-     * @param more configurations that are merged into the first, in order
+     * @param more configurations to merge into the shipped one, in order
      */
     public Program startAsGiven(String... more) throws Exception {
         List<String> command = new ArrayList<>(List.of(binary, "--config=file:" + CONFIGURATION));
-        List<String> all = new ArrayList<>(List.of(places()));
+        List<String> all = new ArrayList<>(List.of(portOverrides()));
         all.addAll(List.of(more));
         for (String configuration : all) {
-            Path file = Files.createTempFile(folder, "collector", ".yaml");
+            Path file = Files.createTempFile(directory, "collector", ".yaml");
             Files.writeString(file, configuration);
             command.add("--config=file:" + file);
         }
-        Program run = Program.start("otelcol", folder, command, Map.of());
+        Program run = Program.start("otelcol", directory, command, Map.of());
         runs.add(run);
         run.awaitAnswer(URI.create("http://127.0.0.1:" + ports.get(2)));
         return run;
     }
 
-    private String places() {
+    private String portOverrides() {
         return """
                 extensions: {health_check: {endpoint: "127.0.0.1:%3$d"}}
                 receivers: {otlp: {protocols: {http: {endpoint: "127.0.0.1:%1$d"}, grpc: {endpoint: "127.0.0.1:%4$d"}}}}
@@ -90,15 +90,15 @@ public final class Collector implements AutoCloseable {
                 """.formatted(ports.toArray());
     }
 
-    /** A configuration in which traces go on to an OTLP receiver, as they would to whatever keeps them. */
-    static String onwards(String endpoint) {
+    /** Returns a configuration that forwards traces to an OTLP receiver, in place of a tracing backend. */
+    static String forwardTo(String endpoint) {
         return """
                 exporters: {otlp_http/onwards: {endpoint: "%s", compression: none}}
                 service: {pipelines: {traces: {exporters: [span_metrics, otlp_http/onwards]}}}
                 """.formatted(endpoint);
     }
 
-    /** A configuration that counts the spans of each agent by themselves, as the first one says. */
+    /** Returns the configuration for per-agent span metrics that collector.yaml suggests. */
     static String spansByAgent() {
         return """
                 connectors: {span_metrics: {resource_metrics_key_attributes: [service.name, service.instance.id]}}
@@ -106,8 +106,8 @@ public final class Collector implements AutoCloseable {
                 """;
     }
 
-    /** What Prometheus reads. */
-    URI shown() {
+    /** Returns the URL that Prometheus scrapes. */
+    URI metricsUrl() {
         return URI.create("http://127.0.0.1:" + metricsPort() + "/metrics");
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the Collector that users are given makes of an agent's signals. */
+/** Tests how the shipped Collector configuration transforms an agent's signals. */
 class CollectorIT {
     private static final String RESOURCE = """
             "resource": {"attributes": [
@@ -28,14 +28,14 @@ class CollectorIT {
               {"key": "murmur.swarm.name", "value": {"stringValue": "kitchen"}}]}""";
 
     @TempDir
-    private static Path folder = Path.of("");
+    private static Path directory = Path.of("");
 
     private static Collector collector;
     private static Program run;
 
     @BeforeAll
     static void start() throws Exception {
-        collector = new Collector(folder);
+        collector = new Collector(directory);
         run = collector.start();
     }
 
@@ -66,9 +66,9 @@ class CollectorIT {
         assertEquals(List.of(), others);
     }
 
-    /** All series, with their values. */
+    /** Returns all series with their values. */
     private static List<String> shown() throws Exception {
-        return Observed.get(collector.shown(), "text/plain")
+        return Observed.get(collector.metricsUrl(), "text/plain")
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .toList();
@@ -78,7 +78,7 @@ class CollectorIT {
     void anEventAndAWarningAreOneLineEachWithTheAgentsName() throws Exception {
         send("logs", """
                 {"resourceLogs": [{%s, "scopeLogs": [{"scope": {"name": "io.murmur"}, "logRecords": [
-                  {"timeUnixNano": "1700000000000000000", "severityNumber": 9, "body": {"stringValue": "as the event says"}},
+                  {"timeUnixNano": "1700000000000000000", "severityNumber": 9, "body": {"stringValue": "duplicate of the event"}},
                   {"timeUnixNano": "1700000000000000000", "severityNumber": 13, "severityText": "WARNING", "body": {"stringValue": "the disk is full"},
                    "attributes": [{"key": "exception.stacktrace", "value": {"stringValue": "at Disk.java"}}]},
                   {"timeUnixNano": "1700000000000000000", "severityNumber": 9, "eventName": "murmur.member.state_change",
@@ -90,7 +90,7 @@ class CollectorIT {
         String event = time + "murmur.member.state_change murmur.peer.name=ben murmur.member.state=dead";
         String warning = time + "WARNING the disk is full";
         run.await("a line of each", () -> printed().containsAll(List.of(event, warning)));
-        assertFalse(run.log().contains("as the event says"), "what an event tells is not told twice");
+        assertFalse(run.log().contains("duplicate of the event"), "an INFO line is filtered out");
         assertFalse(run.log().contains("Disk.java"), "no stack trace");
     }
 

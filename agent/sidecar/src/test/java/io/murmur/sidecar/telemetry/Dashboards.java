@@ -14,19 +14,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the dashboards ask of Prometheus. */
+/** Extracts the Prometheus queries from the dashboards. */
 public final class Dashboards {
-    private static final Path FOLDER = Path.of("../../telemetry-schema/dashboards");
+    private static final Path DIRECTORY = Path.of("../../telemetry-schema/dashboards");
     private static final Pattern METRIC = Pattern.compile("[a-z][a-z0-9_]+(?=\\{)");
     private static final Pattern VARIABLE = Pattern.compile("label_values\\((.*), *(\\w+)\\)");
 
     /**
-     * A panel, with Grafana's variables as they are at first.
+     * A panel, with Grafana's variables at their defaults.
      *
-     * @param quiet whether it has words for having nothing to show
+     * @param quiet whether it has its own text for an empty result
      */
     public record Panel(String title, boolean quiet, List<String> queries) {
-        /** The metrics that it is about. */
+        /** Returns the metrics that the panel queries. */
         public Set<String> metrics() {
             return queries.stream()
                     .flatMap(query -> METRIC.matcher(query).results().map(MatchResult::group))
@@ -55,15 +55,15 @@ public final class Dashboards {
         return new Panel(title, !nothing.equals("No data"), queries);
     }
 
-    /** The paths of Prometheus's API that give the choices of the dashboards' variables. */
+    /** Returns the Prometheus API paths that supply the values of the dashboards' variables. */
     static Set<String> choices() throws IOException {
         Set<String> paths = new TreeSet<>();
         for (JsonNode dashboard : all()) {
             for (JsonNode variable : dashboard.at("/templating/list")) {
-                var asks = VARIABLE.matcher(variable.at("/query/query").asText());
-                if (asks.matches()) {
-                    paths.add("/api/v1/label/" + asks.group(2) + "/values?match%5B%5D="
-                            + Prometheus.encoded(plain(asks.group(1))));
+                var query = VARIABLE.matcher(variable.at("/query/query").asText());
+                if (query.matches()) {
+                    paths.add("/api/v1/label/" + query.group(2) + "/values?match%5B%5D="
+                            + Prometheus.encoded(plain(query.group(1))));
                 }
             }
         }
@@ -78,7 +78,7 @@ public final class Dashboards {
     }
 
     private static List<JsonNode> all() throws IOException {
-        try (Stream<Path> files = Files.list(FOLDER)) {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             List<JsonNode> dashboards = new ArrayList<>();
             for (Path file : files.sorted().toList()) {
                 dashboards.add(new ObjectMapper().readTree(file.toFile()));

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DeclarativePipelineTest {
     @Test
-    void theFileHasTheLastWordOnTheServiceHoweverItSaysIt(@TempDir Path folder) throws Exception {
-        Path file = folder.resolve("otel.yaml");
+    void theFileOverridesServiceAttributesInEitherForm(@TempDir Path directory) throws Exception {
+        Path file = directory.resolve("otel.yaml");
         Files.writeString(file, """
                 file_format: "1.1"
                 resource:

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.murmur.sidecar.health.Trouble;
 import io.murmur.sidecar.health.Troubles;
 import io.murmur.sidecar.health.Troubles.Report;
+import io.murmur.telemetry.export.ExportListener.Export;
 import io.murmur.telemetry.export.ExportListener.Kind;
-import io.murmur.telemetry.export.ExportListener.Sending;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What an operator reads of a receiver of telemetry that comes and goes. */
+/** Tests what an operator sees when the OTLP receiver fails and recovers. */
 class ExportHealthTest {
     private static final String URL = "http://127.0.0.1:4318";
     private static final Logger LOG = Logger.getLogger(Troubles.class.getName());
@@ -25,7 +25,7 @@ class ExportHealthTest {
     private final Troubles troubles = new Troubles();
     private final Lines lines = new Lines();
     private long now = 7;
-    private final ExportHealth delivery = new ExportHealth(URL, troubles, () -> now);
+    private final ExportHealth health = new ExportHealth(URL, troubles, () -> now);
 
     @BeforeEach
     void listen() {
@@ -33,24 +33,24 @@ class ExportHealthTest {
     }
 
     @AfterEach
-    void listenNoMore() {
+    void stopListening() {
         LOG.removeHandler(lines);
     }
 
-    private void pass(long seconds) {
+    private void advance(long seconds) {
         now += TimeUnit.SECONDS.toNanos(seconds);
     }
 
-    private void take(Kind kind) {
-        delivery.begin(kind, 10).taken();
+    private void accept(Kind kind) {
+        health.start(kind, 10).succeeded();
     }
 
     private void fail(Kind kind, int count) {
-        delivery.begin(kind, count).failed(false, "nothing listens there");
+        health.start(kind, count).failed(false, "connection failed");
     }
 
-    private void refuse(Kind kind, int count) {
-        delivery.begin(kind, count).failed(true, "it answers 503");
+    private void reject(Kind kind, int count) {
+        health.start(kind, count).failed(true, "HTTP status 503");
     }
 
     private List<Trouble> now() {
@@ -58,61 +58,61 @@ class ExportHealthTest {
     }
 
     @Test
-    void anHourWithoutAReceiverIsOneLineWhenItBeginsAndOneWhenItEnds() {
-        delivery.dropped(5);
-        take(Kind.METRICS);
+    void anOutageLogsOneLineAtItsStartAndOneAtItsEnd() {
+        health.dropped(5);
+        accept(Kind.METRICS);
         for (int i = 0; i < 360; i++) {
             fail(Kind.TRACES, 1);
-            delivery.dropped(5 + i);
+            health.dropped(5 + i);
             fail(Kind.METRICS, 0);
             fail(Kind.LOGS, 2);
-            pass(10);
+            advance(10);
             assertEquals(List.of(Trouble.TELEMETRY), now());
         }
-        take(Kind.LOGS);
-        take(Kind.METRICS);
-        take(Kind.TRACES);
-        take(Kind.METRICS);
+        accept(Kind.LOGS);
+        accept(Kind.METRICS);
+        accept(Kind.TRACES);
+        accept(Kind.METRICS);
         assertEquals(List.of(), now());
         assertEquals(
                 List.of(
-                        "no telemetry arrives at " + URL
-                                + "/v1/traces: nothing listens there. The agent works on without it and keeps trying",
-                        "telemetry arrives at " + URL + " again, after 60 minutes, in which " + (360 * 3 + 359)
+                        "cannot export telemetry to " + URL
+                                + "/v1/traces: connection failed. The agent keeps running and retries",
+                        "telemetry export to " + URL + " recovered after 60 minutes; " + (360 * 3 + 359)
                                 + " spans and log records were lost"),
                 lines.seen);
     }
 
     @Test
-    void aReceiverThatRefusesOneKindOfSignalsIsNotWellBecauseItTakesAnother() {
-        refuse(Kind.TRACES, 1);
-        take(Kind.METRICS);
+    void acceptedMetricsDoNotEndTheTroubleWhileTracesAreRejected() {
+        reject(Kind.TRACES, 1);
+        accept(Kind.METRICS);
         assertEquals(List.of(Trouble.TELEMETRY), now());
-        take(Kind.TRACES);
-        take(Kind.METRICS);
+        accept(Kind.TRACES);
+        accept(Kind.METRICS);
         assertEquals(List.of(), now());
     }
 
     @Test
-    void anOldRefusalDoesNotCountOnceMetricsArriveAndNothingElseIsSent() {
-        refuse(Kind.TRACES, 1);
-        pass(61);
-        take(Kind.METRICS);
+    void aRejectionExpiresAfterAMinute() {
+        reject(Kind.TRACES, 1);
+        advance(61);
+        accept(Kind.METRICS);
         assertEquals(List.of(), now());
     }
 
     @Test
-    void anAttemptFromTheTimeOfTheTroubleDoesNotBeginItAnew() {
-        Sending late = delivery.begin(Kind.TRACES, 3);
+    void aLateFailureFromAnEndedOutageIsIgnored() {
+        Export late = health.start(Kind.TRACES, 3);
         fail(Kind.METRICS, 0);
-        pass(5);
-        take(Kind.METRICS);
-        late.failed(false, "no answer comes in time");
+        advance(5);
+        accept(Kind.METRICS);
+        late.failed(false, "request timed out");
         assertEquals(List.of(), now());
         assertEquals(2, lines.seen.size());
     }
 
-    /** Remembers what is logged. */
+    /** Captures log messages. */
     private static final class Lines extends Handler {
         private final List<String> seen = new ArrayList<>();
 

@@ -22,13 +22,13 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the sidecar logs is told, too, and either leads to the other. */
+/** Log lines are exported, and can be correlated with spans. */
 class LogBridgeTest {
-    private final InMemoryLogRecordExporter told = InMemoryLogRecordExporter.create();
+    private final InMemoryLogRecordExporter exported = InMemoryLogRecordExporter.create();
     private final OpenTelemetrySdk sdk = OpenTelemetrySdk.builder()
             .setTracerProvider(SdkTracerProvider.builder().build())
             .setLoggerProvider(SdkLoggerProvider.builder()
-                    .addLogRecordProcessor(SimpleLogRecordProcessor.create(told))
+                    .addLogRecordProcessor(SimpleLogRecordProcessor.create(exported))
                     .build())
             .build();
     private final System.Logger log = System.getLogger("io.murmur.sidecar.test");
@@ -39,13 +39,13 @@ class LogBridgeTest {
     }
 
     @Test
-    void aLineIsToldWithinTheSpanAtWork() {
+    void emitsALineInTheCurrentSpan() {
         Span span = sdk.getTracer("test").spanBuilder("request").startSpan();
         try (LogBridge _ = LogBridge.install(sdk);
                 Scope _ = span.makeCurrent()) {
             log.log(System.Logger.Level.ERROR, "a request failed: {0}", "/v1/entries/a");
         }
-        LogRecordData record = told.getFinishedLogRecordItems().getFirst();
+        LogRecordData record = exported.getFinishedLogRecordItems().getFirst();
         assertEquals(span.getSpanContext().getSpanId(), record.getSpanContext().getSpanId());
         assertEquals(
                 "a request failed: /v1/entries/a",
@@ -54,18 +54,18 @@ class LogBridgeTest {
     }
 
     @Test
-    void whatWasThrownIsToldToo() {
+    void emitsTheExceptionOfALine() {
         try (LogBridge _ = LogBridge.install(sdk)) {
-            log.log(System.Logger.Level.WARNING, "a chore failed", new IllegalStateException("no disk"));
+            log.log(System.Logger.Level.WARNING, "a task failed", new IllegalStateException("no disk"));
         }
-        LogRecordData record = told.getFinishedLogRecordItems().getFirst();
+        LogRecordData record = exported.getFinishedLogRecordItems().getFirst();
         assertEquals("java.lang.IllegalStateException", record.getAttributes().get(ExceptionAttributes.EXCEPTION_TYPE));
         assertEquals("no disk", record.getAttributes().get(ExceptionAttributes.EXCEPTION_MESSAGE));
         assertFalse(record.getSpanContext().isValid());
     }
 
     @Test
-    void aLineOnTheConsoleNamesTheSpanAtWorkAsLongAsTheBridgeStands() {
+    void appendsSpanIdsToConsoleLinesWhileInstalled() {
         Handler console = Logger.getLogger("").getHandlers()[0];
         LogRecord line = new LogRecord(Level.INFO, "something");
         Span span = sdk.getTracer("test").spanBuilder("request").startSpan();
@@ -82,9 +82,9 @@ class LogBridgeTest {
     }
 
     @Test
-    void nothingIsToldAfterTheBridgeIsGone() {
+    void emitsNothingAfterClose() {
         LogBridge.install(sdk).close();
         log.log(System.Logger.Level.ERROR, "later");
-        assertTrue(told.getFinishedLogRecordItems().isEmpty());
+        assertTrue(exported.getFinishedLogRecordItems().isEmpty());
     }
 }

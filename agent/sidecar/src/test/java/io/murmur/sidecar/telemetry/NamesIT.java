@@ -17,31 +17,31 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rules and dashboards ask for one name, whether Prometheus reads agents or their Collector. */
+/** A metric has the same name whether Prometheus scrapes the agent or the Collector. */
 class NamesIT {
-    /** Of the first agent and of the second. */
+    /** The metric sets of the first and second agent. */
     private static final List<MetricSet> SETS = List.of(MetricSet.BASIC, MetricSet.ALL);
 
-    /** What an agent's endpoint also tells under the name that it had there alone. */
-    private static final Set<String> OLD = Set.of(
+    /** Released names that an agent's endpoint exports in addition to the Collector's. */
+    private static final Set<String> ALIASES = Set.of(
             "jvm_cpu_recent_utilization",
             "otel_sdk_log_total",
             "otel_sdk_processor_span_processed_span_total",
             "otel_sdk_processor_span_queue_capacity_span",
             "otel_sdk_processor_span_queue_size_span");
 
-    /** Prometheus's library for Java cannot say this name. */
-    private static final Set<String> UNSAID = Set.of("otel_sdk_log_created_total");
+    /** Prometheus's Java client cannot export this name. */
+    private static final Set<String> COLLECTOR_ONLY = Set.of("otel_sdk_log_created_total");
 
-    private static final int FEW = 60;
+    private static final int BASIC_SERIES_MAX = 60;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @Test
     void aSeriesHasTheSameNameWithAndWithoutACollector() throws Exception {
         List<Integer> ports = Ports.free(2);
-        try (Collector collector = new Collector(folder);
+        try (Collector collector = new Collector(directory);
                 Observed swarm = new Observed()) {
             Program run = collector.start();
             for (MetricSet set : SETS) {
@@ -56,31 +56,31 @@ class NamesIT {
                         8);
                 swarm.join(both.with(set));
             }
-            run.await("both know both", swarm::complete);
+            run.await("membership converges", swarm::complete);
             for (int i = 0; i < SETS.size(); i++) {
                 MetricSet set = SETS.get(i);
                 String agent = "murmur_agent_name=\"agent-" + i + "\"";
                 URI own = URI.create("http://127.0.0.1:" + ports.get(i) + "/metrics");
                 run.awaitNone("the names of " + set, () -> {
                     Set<String> missing = names(Observed.series(own), agent);
-                    missing.removeAll(names(Observed.series(collector.shown()), agent));
-                    missing.removeAll(set == MetricSet.ALL ? OLD : Set.of());
+                    missing.removeAll(names(Observed.series(collector.metricsUrl()), agent));
+                    missing.removeAll(set == MetricSet.ALL ? ALIASES : Set.of());
                     return missing;
                 });
-                Set<String> more = names(Observed.series(collector.shown()), agent);
+                Set<String> more = names(Observed.series(collector.metricsUrl()), agent);
                 more.removeAll(names(Observed.series(own), agent));
-                assertEquals(set == MetricSet.ALL ? UNSAID : Set.of(), more);
+                assertEquals(set == MetricSet.ALL ? COLLECTOR_ONLY : Set.of(), more);
             }
             run.await(
                     "spans of the swarm as a whole",
-                    () -> Observed.series(collector.shown()).stream()
+                    () -> Observed.series(collector.metricsUrl()).stream()
                             .anyMatch(series -> series.startsWith("traces_span_metrics_calls_total{")
                                     && series.contains("murmur_swarm_name=\"murmur\"")
                                     && !series.contains("instance=")));
-            long few = Observed.series(collector.shown()).stream()
+            long count = Observed.series(collector.metricsUrl()).stream()
                     .filter(series -> series.contains("\"agent-0\""))
                     .count();
-            assertTrue(few <= FEW, few + " series");
+            assertTrue(count <= BASIC_SERIES_MAX, count + " series");
         }
     }
 

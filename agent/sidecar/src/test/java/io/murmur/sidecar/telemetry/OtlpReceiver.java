@@ -34,11 +34,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * An OTLP receiver over HTTP on loopback that keeps what it is told, and may stall or refuse. When it is closed, it fails
- * the test in which an agent told anything that the registry does not declare.
+ * A loopback OTLP/HTTP receiver that stores what it receives, and can stall or reject. Closing it fails the test if any
+ * signal violated the registry.
  */
 public final class OtlpReceiver implements AutoCloseable {
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
+    private static final long TIMEOUT_NANOS = 60_000_000_000L;
     private static final SampleChecker CHECKER = new SampleChecker(MurmurSchema.SCHEMA);
 
     private final HttpServer server;
@@ -49,19 +49,19 @@ public final class OtlpReceiver implements AutoCloseable {
     private final List<io.opentelemetry.proto.logs.v1.LogRecord> logs = new ArrayList<>();
     private final Map<String, Metric> metrics = new HashMap<>();
     private final Set<Finding> violations = new LinkedHashSet<>();
-    private Manner manner = Manner.TAKES;
+    private Mode mode = Mode.ACCEPT;
     private int waiting;
 
-    /** How it answers. */
-    enum Manner {
-        TAKES,
-        /** It takes the connection and says nothing. */
-        STALLS,
-        /** It says that it is overloaded. */
-        REFUSES
+    /** How the receiver responds. */
+    enum Mode {
+        ACCEPT,
+        /** Accepts the connection but does not respond. */
+        STALL,
+        /** Responds with 503. */
+        REJECT
     }
 
-    /** A span, and who told it. */
+    /** A span and the id of the agent that exported it. */
     public record Told(String agent, Span span) {
         public String trace() {
             return hex(span.getTraceId().toByteArray());
@@ -80,11 +80,11 @@ public final class OtlpReceiver implements AutoCloseable {
         this(0);
     }
 
-    /** One that listens at a certain port, as one that comes back does. */
+    /** Listens on a given port, to simulate a restart. */
     OtlpReceiver(int port) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.setExecutor(threads);
-        server.createContext("/", this::take);
+        server.createContext("/", this::handle);
         server.start();
     }
 
@@ -92,51 +92,51 @@ public final class OtlpReceiver implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** Answers so from now on; who waits for an answer gets one of that kind. */
-    void behave(Manner next) {
+    /** Changes the mode, also for requests that are stalled. */
+    void setMode(Mode next) {
         lock.lock();
         try {
-            manner = next;
+            mode = next;
             changed.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    private void take(HttpExchange exchange) throws IOException {
+    private void handle(HttpExchange exchange) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
-        boolean takes;
+        boolean accepts;
         lock.lock();
         try {
             waiting++;
             changed.signalAll();
-            while (manner == Manner.STALLS) {
+            while (mode == Mode.STALL) {
                 changed.awaitUninterruptibly();
             }
             waiting--;
-            takes = manner == Manner.TAKES;
-            if (takes) {
-                keep(exchange.getRequestURI().getPath(), body);
+            accepts = mode == Mode.ACCEPT;
+            if (accepts) {
+                store(exchange.getRequestURI().getPath(), body);
             }
             changed.signalAll();
         } finally {
             lock.unlock();
         }
-        exchange.sendResponseHeaders(takes ? 200 : 503, -1);
+        exchange.sendResponseHeaders(accepts ? 200 : 503, -1);
         exchange.close();
     }
 
-    private void keep(String path, byte[] body) throws InvalidProtocolBufferException {
+    private void store(String path, byte[] body) throws InvalidProtocolBufferException {
         switch (path) {
-            case "/v1/traces" -> keep(ExportTraceServiceRequest.parseFrom(body));
-            case "/v1/metrics" -> keep(ExportMetricsServiceRequest.parseFrom(body));
-            case "/v1/logs" -> keep(ExportLogsServiceRequest.parseFrom(body));
-            default -> throw new IllegalArgumentException("no path of OTLP: " + path);
+            case "/v1/traces" -> store(ExportTraceServiceRequest.parseFrom(body));
+            case "/v1/metrics" -> store(ExportMetricsServiceRequest.parseFrom(body));
+            case "/v1/logs" -> store(ExportLogsServiceRequest.parseFrom(body));
+            default -> throw new IllegalArgumentException("not an OTLP path: " + path);
         }
     }
 
-    private void keep(ExportTraceServiceRequest request) {
-        judge(OtlpSamples.of(request));
+    private void store(ExportTraceServiceRequest request) {
+        validate(OtlpSamples.of(request));
         for (ResourceSpans all : request.getResourceSpansList()) {
             String agent = agent(all.getResource());
             all.getScopeSpansList()
@@ -144,23 +144,24 @@ public final class OtlpReceiver implements AutoCloseable {
         }
     }
 
-    private void keep(ExportMetricsServiceRequest request) {
-        judge(OtlpSamples.of(request));
+    private void store(ExportMetricsServiceRequest request) {
+        validate(OtlpSamples.of(request));
         request.getResourceMetricsList()
                 .forEach(all -> all.getScopeMetricsList()
                         .forEach(scope ->
                                 scope.getMetricsList().forEach(metric -> metrics.put(metric.getName(), metric))));
     }
 
-    private void keep(ExportLogsServiceRequest request) {
-        judge(OtlpSamples.of(request));
+    private void store(ExportLogsServiceRequest request) {
+        validate(OtlpSamples.of(request));
         request.getResourceLogsList()
                 .forEach(all -> all.getScopeLogsList().forEach(scope -> logs.addAll(scope.getLogRecordsList())));
     }
 
-    private void judge(List<io.murmur.schema.live.Told> samples) {
+    private void validate(List<io.murmur.schema.live.Told> samples) {
         samples.stream()
-                .flatMap(told -> CHECKER.check(told.sample(), told.resource()).all())
+                .flatMap(sample ->
+                        CHECKER.check(sample.sample(), sample.resource()).all())
                 .flatMap(verdict -> verdict.findings().stream())
                 .filter(Finding::violation)
                 .forEach(violations::add);
@@ -182,7 +183,7 @@ public final class OtlpReceiver implements AutoCloseable {
         return java.util.HexFormat.of().formatHex(bytes);
     }
 
-    /** The spans so far. */
+    /** Returns the spans received so far. */
     public List<Told> spans() {
         lock.lock();
         try {
@@ -192,7 +193,7 @@ public final class OtlpReceiver implements AutoCloseable {
         }
     }
 
-    /** The log records so far. */
+    /** Returns the log records received so far. */
     List<io.opentelemetry.proto.logs.v1.LogRecord> logs() {
         lock.lock();
         try {
@@ -202,7 +203,7 @@ public final class OtlpReceiver implements AutoCloseable {
         }
     }
 
-    /** The points of a counter as it was told last; none if it was not. */
+    /** Returns a counter's most recent data points, or an empty list. */
     List<NumberDataPoint> sum(String name) {
         lock.lock();
         try {
@@ -213,7 +214,7 @@ public final class OtlpReceiver implements AutoCloseable {
         }
     }
 
-    /** The sum of a counter over the points that have an error, or over those that have none. */
+    /** Sums either the data points of a counter that have an error type, or those that have none. */
     long sum(String name, boolean failed) {
         return sum(name).stream()
                 .filter(point -> text(point.getAttributesList(), "error.type").isEmpty() != failed)
@@ -221,8 +222,8 @@ public final class OtlpReceiver implements AutoCloseable {
                 .sum();
     }
 
-    /** Whether it was told of a metric. */
-    boolean knows(String metric) {
+    /** Returns whether a metric has been received. */
+    boolean hasMetric(String metric) {
         lock.lock();
         try {
             return metrics.containsKey(metric);
@@ -231,7 +232,7 @@ public final class OtlpReceiver implements AutoCloseable {
         }
     }
 
-    /** Requests that wait for an answer. */
+    /** Returns the number of stalled requests. */
     int waiting() {
         lock.lock();
         try {
@@ -241,14 +242,14 @@ public final class OtlpReceiver implements AutoCloseable {
         }
     }
 
-    /** Blocks until something is so, asking again whenever something was told; fails when it is not in time. */
+    /** Blocks until the condition holds, checking after every export. Fails on timeout. */
     public void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long left = PATIENCE_NANOS;
+        long left = TIMEOUT_NANOS;
         lock.lock();
         try {
             while (!condition.getAsBoolean()) {
                 if (left <= 0) {
-                    throw new AssertionError("not in time: " + what);
+                    throw new AssertionError("timed out waiting for: " + what);
                 }
                 left -= TimeUnit.MILLISECONDS.toNanos(50)
                         - Math.max(0, changed.awaitNanos(TimeUnit.MILLISECONDS.toNanos(50)));
@@ -258,9 +259,9 @@ public final class OtlpReceiver implements AutoCloseable {
         }
     }
 
-    /** Listens no more. */
+    /** Stops listening. */
     void stop() {
-        behave(Manner.TAKES);
+        setMode(Mode.ACCEPT);
         server.stop(0);
     }
 
@@ -271,7 +272,7 @@ public final class OtlpReceiver implements AutoCloseable {
         lock.lock();
         try {
             if (!violations.isEmpty()) {
-                throw new AssertionError("told, but not declared so in the registry: " + violations);
+                throw new AssertionError("signals violate the registry: " + violations);
             }
         } finally {
             lock.unlock();

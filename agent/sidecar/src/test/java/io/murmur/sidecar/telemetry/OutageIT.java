@@ -18,18 +18,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a real Collector that is late, away or short of memory costs the agents, and what it is told of that afterwards. */
+/**
+ * Tests agents against a real Collector that starts late, restarts or runs out of memory, and the losses they report
+ * afterwards.
+ */
 class OutageIT {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final String TRACEPARENT = "00-" + TRACE + "-00f067aa0ba902b7-01";
-    /** More spans than the queue of an SDK holds. */
+    /** Produces more spans than the SDK's queue can hold. */
     private static final int WRITES = 4_000;
 
     private static final String SHORT_OF_MEMORY =
             "processors: {memory_limiter: {check_interval: 10ms, limit_mib: 1, spike_limit_mib: 0}}";
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private static void join(Observed swarm, Collector collector, String prometheus) throws Exception {
         TelemetryConfig telemetry = new TelemetryConfig(
@@ -49,58 +52,59 @@ class OutageIT {
         }
     }
 
-    /** Waits until the Collector, or an agent, shows Prometheus something. */
+    /** Waits until a Prometheus endpoint exposes a matching series. */
     private static void awaitShown(Program run, URI shown, String series) throws Exception {
         Pattern pattern = Pattern.compile(series);
         run.await(
                 series, () -> pattern.matcher(Observed.get(shown, "text/plain")).find());
     }
 
-    /** Writes until a trace arrives: spans are dropped for as long as those before them wait. */
+    /** Writes until a trace arrives, because new spans are dropped while the queue is still full. */
     private static void awaitTrace(Program run, Observed swarm, OtlpReceiver receiver) throws Exception {
         run.await("a trace after all", () -> {
             assertEquals(200, Observed.put(swarm.agents().getFirst(), "followed", TRACEPARENT));
-            return receiver.spans().stream().anyMatch(told -> told.trace().equals(TRACE));
+            return receiver.spans().stream()
+                    .anyMatch(received -> received.trace().equals(TRACE));
         });
     }
 
     @Test
-    void aCollectorThatComesLateIsToldWhatWasDroppedAndSoIsOneThatComesBack() throws Exception {
+    void aLateOrRestartedCollectorReceivesTheCumulativeCounts() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Collector collector = new Collector(folder);
+                Collector collector = new Collector(directory);
                 Observed swarm = new Observed()) {
             join(swarm, collector, "");
             write(swarm);
-            Program late = collector.start(Collector.onwards(receiver.endpoint()));
+            Program late = collector.start(Collector.forwardTo(receiver.endpoint()));
             String dropped = "otel_sdk_processor_span_processed_total\\{.*error_type=\"queue_full\".*} ";
-            awaitShown(late, collector.shown(), dropped + "[1-9]");
+            awaitShown(late, collector.metricsUrl(), dropped + "[1-9]");
             awaitTrace(late, swarm, receiver);
 
             late.kill();
             write(swarm);
             Program back = collector.start();
-            awaitShown(back, collector.shown(), "murmur_state_writes_total\\{.*} 8\\d{3}");
+            awaitShown(back, collector.metricsUrl(), "murmur_state_writes_total\\{.*} 8\\d{3}");
         }
     }
 
     @Test
     @Tag("campaign")
-    void aCollectorThatIsShortOfMemoryRefusesAndWhatThatCostIsCounted() throws Exception {
+    void spansRejectedByTheMemoryLimiterAreCounted() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
-                Collector collector = new Collector(folder);
+                Collector collector = new Collector(directory);
                 Observed swarm = new Observed()) {
-            Program tight = collector.start(SHORT_OF_MEMORY);
-            tight.await("it is short of memory", () -> tight.log().contains("Refusing data"));
-            String place = "127.0.0.1:" + Ports.free(1).getFirst();
-            join(swarm, collector, place);
+            Program starved = collector.start(SHORT_OF_MEMORY);
+            starved.await("it is short of memory", () -> starved.log().contains("Refusing data"));
+            String address = "127.0.0.1:" + Ports.free(1).getFirst();
+            join(swarm, collector, address);
             write(swarm);
-            String refused = "otel_sdk_exporter_span_exported_total\\{.*error_type=\"503\".*} [1-9]";
-            awaitShown(tight, URI.create("http://" + place + "/metrics"), refused);
-            tight.end();
+            String rejected = "otel_sdk_exporter_span_exported_total\\{.*error_type=\"503\".*} [1-9]";
+            awaitShown(starved, URI.create("http://" + address + "/metrics"), rejected);
+            starved.end();
 
-            Program roomy = collector.start(Collector.onwards(receiver.endpoint()));
-            awaitShown(roomy, collector.shown(), refused);
-            awaitTrace(roomy, swarm, receiver);
+            Program healthy = collector.start(Collector.forwardTo(receiver.endpoint()));
+            awaitShown(healthy, collector.metricsUrl(), rejected);
+            awaitTrace(healthy, swarm, receiver);
         }
     }
 }

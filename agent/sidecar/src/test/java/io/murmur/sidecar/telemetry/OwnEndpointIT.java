@@ -14,44 +14,44 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Where agents serve their metrics themselves, without a Collector. */
+/** Tests an agent's own Prometheus endpoint. */
 class OwnEndpointIT {
     private static final Pattern NAME = Pattern.compile("# TYPE (\\S+) \\S+");
     private static final Path REFERENCE = Path.of("../../docs/reference/telemetry.md");
 
     @Test
-    void metricsHaveTheNamesOfTheReferenceAndTroublesAreToldBeforeThereAreAny() throws Exception {
+    void metricsHaveTheDocumentedNamesAndTroublesStartAtZero() throws Exception {
         int port = Ports.free(1).getFirst();
         URI metrics = URI.create("http://127.0.0.1:" + port + "/metrics");
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
-            // with a slash at the end, as many write it
+            // a trailing slash is common
             TelemetryConfig both = new TelemetryConfig(
                     receiver.endpoint() + "/", ConfigDuration.parse("100ms"), "127.0.0.1:" + port, "", 1, 1, 1_000, 8);
             Sidecar agent = swarm.join(both);
             Observed.put(agent, "a", "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
             receiver.await("a span", () -> !receiver.spans().isEmpty());
-            String told = Observed.get(metrics, "text/plain");
-            assertEquals("0.0", store(told), told);
+            String scraped = Observed.get(metrics, "text/plain");
+            assertEquals("0.0", store(scraped), scraped);
             String reference = Files.readString(REFERENCE);
-            List<String> unknown = NAME.matcher(told)
+            List<String> unknown = NAME.matcher(scraped)
                     .results()
                     .map(result -> result.group(1))
                     .filter(name -> !name.equals("target_info") && !reference.contains("`" + name + "`"))
                     .toList();
-            assertEquals(List.of(), unknown, "dashboards and rules ask for what the reference has");
+            assertEquals(List.of(), unknown, "metrics missing from the reference");
 
             agent.node().troubles().begin(Trouble.STORE, "the disk is full");
-            told = Observed.get(metrics, "text/plain");
-            assertEquals("1.0", store(told), told);
+            scraped = Observed.get(metrics, "text/plain");
+            assertEquals("1.0", store(scraped), scraped);
         }
     }
 
-    private static String store(String told) {
-        return told.lines()
+    private static String store(String scraped) {
+        return scraped.lines()
                 .filter(line -> line.startsWith("murmur_agent_troubles{") && line.contains("\"store\""))
                 .map(line -> line.substring(line.lastIndexOf(' ') + 1))
                 .findFirst()
-                .orElse("untold");
+                .orElse("absent");
     }
 }

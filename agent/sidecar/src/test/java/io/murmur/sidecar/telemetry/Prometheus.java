@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The real Prometheus with the configuration and the rules that users are given. */
+/** A real Prometheus with the shipped configuration and rules. */
 public final class Prometheus implements AutoCloseable {
     private static final Path CONFIGURATION = Path.of("../telemetry/collector/prometheus.yaml");
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
@@ -26,7 +26,7 @@ public final class Prometheus implements AutoCloseable {
     private final Program program;
     private final String address;
 
-    /** One series of an answer. */
+    /** One series of a query result. */
     public record Sample(JsonNode labels, double value) {
         public String label(String name) {
             return labels.path(name).asText();
@@ -39,62 +39,62 @@ public final class Prometheus implements AutoCloseable {
     }
 
     /**
-     * Runs until it is ready.
+     * Starts Prometheus and waits until it is ready.
      *
      * @param target the port to scrape
      */
-    static Prometheus start(Path folder, int target) throws Exception {
-        return start(folder, configuration(target));
+    static Prometheus start(Path directory, int target) throws Exception {
+        return start(directory, configuration(target));
     }
 
     /**
-     * Runs until it is ready.
+     * Starts Prometheus and waits until it is ready.
      *
-     * @param more options of its command line
+     * @param more additional command-line options
      */
-    public static Prometheus start(Path folder, JsonNode configuration, String... more) throws Exception {
-        Path file = folder.resolve("prometheus.yaml");
+    public static Prometheus start(Path directory, JsonNode configuration, String... more) throws Exception {
+        Path file = directory.resolve("prometheus.yaml");
         YAML.writeValue(file.toFile(), configuration);
-        String place = "127.0.0.1:" + Ports.free(1).getFirst();
+        String listenAddress = "127.0.0.1:" + Ports.free(1).getFirst();
         List<String> command = new ArrayList<>(List.of(
                 Program.onThePath("prometheus"),
                 "--config.file=" + file,
-                "--storage.tsdb.path=" + folder.resolve("series"),
-                "--web.listen-address=" + place,
+                "--storage.tsdb.path=" + directory.resolve("series"),
+                "--web.listen-address=" + listenAddress,
                 "--enable-feature=exemplar-storage",
                 "--log.level=warn"));
         command.addAll(List.of(more));
-        Program program = Program.start("prometheus", folder, command, Map.of());
-        Prometheus prometheus = new Prometheus(program, "http://" + place);
+        Program program = Program.start("prometheus", directory, command, Map.of());
+        Prometheus prometheus = new Prometheus(program, "http://" + listenAddress);
         program.awaitAnswer(URI.create(prometheus.address + "/-/ready"));
         return prometheus;
     }
 
-    /** What users are given, with its rules found from anywhere. */
+    /** Returns the shipped configuration, with an absolute path to the rules. */
     public static ObjectNode configuration() throws IOException {
-        ObjectNode user = (ObjectNode) YAML.readTree(CONFIGURATION.toFile());
+        ObjectNode shipped = (ObjectNode) YAML.readTree(CONFIGURATION.toFile());
         Path rules = Objects.requireNonNull(CONFIGURATION.toAbsolutePath().getParent())
-                .resolve(user.at("/rule_files/0").asText())
+                .resolve(shipped.at("/rule_files/0").asText())
                 .normalize();
-        user.withArray("/rule_files").removeAll().add(rules.toString());
-        return user;
+        shipped.withArray("/rule_files").removeAll().add(rules.toString());
+        return shipped;
     }
 
-    /** The user's, of one target that is elsewhere, and faster. */
+    /** Returns the shipped configuration with short intervals and a single target. */
     private static JsonNode configuration(int target) throws Exception {
-        ObjectNode user = configuration();
-        ObjectNode global = user.withObject("/global");
+        ObjectNode shipped = configuration();
+        ObjectNode global = shipped.withObject("/global");
         global.put("scrape_interval", "500ms").put("evaluation_interval", "500ms");
-        aim(user, "swarm", List.of(target));
-        ArrayNode scraped = user.withArray("/scrape_configs");
+        setTargets(shipped, "swarm", List.of(target));
+        ArrayNode scraped = shipped.withArray("/scrape_configs");
         while (scraped.size() > 1) {
-            scraped.remove(1); // the Collector's own
+            scraped.remove(1); // keep only the job "swarm"
         }
-        return user;
+        return shipped;
     }
 
-    /** Has a job of a configuration scrape these ports of loopback, and nothing else. */
-    public static void aim(ObjectNode configuration, String name, List<Integer> ports) {
+    /** Replaces a job's targets with these loopback ports. */
+    public static void setTargets(ObjectNode configuration, String name, List<Integer> ports) {
         for (JsonNode job : configuration.withArray("/scrape_configs")) {
             if (job.get("job_name").asText().equals(name)) {
                 ((ObjectNode) job).remove("file_sd_configs");
@@ -107,7 +107,7 @@ public final class Prometheus implements AutoCloseable {
         }
     }
 
-    /** What a query gives now, NaN left out: that is no number. */
+    /** Runs an instant query, omitting NaN results. */
     public List<Sample> query(String expression) throws Exception {
         JsonNode data = get("/api/v1/query?query=" + encoded(expression));
         List<Sample> samples = new ArrayList<>();
@@ -120,25 +120,25 @@ public final class Prometheus implements AutoCloseable {
         return samples;
     }
 
-    /** The data of an answer of its API. */
+    /** Returns the {@code data} field of an API response. */
     public JsonNode get(String path) throws Exception {
-        JsonNode answer = JSON.readTree(Observed.get(URI.create(address + path), "application/json"));
-        if (!answer.path("status").asText().equals("success")) {
-            throw new AssertionError(path + ": " + answer);
+        JsonNode response = JSON.readTree(Observed.get(URI.create(address + path), "application/json"));
+        if (!response.path("status").asText().equals("success")) {
+            throw new AssertionError(path + ": " + response);
         }
-        return answer.get("data");
+        return response.get("data");
     }
 
     static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** Where it answers, like {@code http://127.0.0.1:9090}. */
+    /** Returns the base URL, such as {@code http://127.0.0.1:9090}. */
     public String address() {
         return address;
     }
 
-    /** To wait with. */
+    /** Returns the process, for its {@code await} methods. */
     public Program program() {
         return program;
     }

@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator sees of an agent, a process, whose receiver of telemetry goes and comes. */
+/** Tests the log, health and metrics of an agent process whose OTLP receiver fails and recovers. */
 class ReceiverIT {
     private static final Duration SOON = Duration.ofSeconds(2);
 
-    /** Only the campaign has the machine to itself. An agent that waited for its receiver would take longer still. */
+    /** Only the campaign has the machine to itself. An agent that waited for its receiver would exceed this too. */
     private static final Duration SOON_IF_BUSY = Duration.ofSeconds(5);
 
     private final List<Integer> ports = Ports.free(3);
@@ -47,44 +47,44 @@ class ReceiverIT {
     }
 
     @Test
-    void itsLogHasALineWhenItGoesAndOneWhenItIsBack(@TempDir Path folder) throws Exception {
-        goAndCome(folder, false);
+    void logsTheOutageAndTheRecovery(@TempDir Path directory) throws Exception {
+        failAndRecover(directory, false);
     }
 
-    /** A line like one before comes a minute later at the earliest. */
+    /** A campaign test because a repeated log line is suppressed for a minute. */
     @Test
     @Tag("campaign")
-    void itsLogHasOneLineForEachTimeAndItEndsSoon(@TempDir Path folder) throws Exception {
-        goAndCome(folder, true);
+    void logsEachOutageOnceAndStopsPromptly(@TempDir Path directory) throws Exception {
+        failAndRecover(directory, true);
     }
 
-    private void goAndCome(Path folder, boolean again) throws Exception {
-        String away = "no telemetry arrives at " + receiver + "/v1/";
-        String back = "telemetry arrives at " + receiver + " again, after ";
-        try (Program ada = Launched.start(folder, "ada", settings(), "--bind", "127.0.0.1:0")) {
-            ada.await("it is away", () -> ada.log().contains(away));
-            assertTrue(ada.log().contains(": nothing listens there."), ada.log());
+    private void failAndRecover(Path directory, boolean again) throws Exception {
+        String down = "cannot export telemetry to " + receiver + "/v1/";
+        String back = "telemetry export to " + receiver + " recovered after ";
+        try (Program ada = Launched.start(directory, "ada", settings(), "--bind", "127.0.0.1:0")) {
+            ada.await("the outage", () -> ada.log().contains(down));
+            assertTrue(ada.log().contains(": connection failed."), ada.log());
             JsonNode health = health();
             assertEquals("degraded", health.path("status").asText(), health.toString());
             assertTrue(health.path("ready").asBoolean(), "the agent works without it");
-            assertTrue(health.toString().contains(away), health.toString());
+            assertTrue(health.toString().contains(down), health.toString());
             assertEquals("1.0", trouble());
 
             try (OtlpReceiver _ = new OtlpReceiver(ports.getFirst())) {
-                ada.await("it is back", () -> ada.log().contains(back));
+                ada.await("the recovery", () -> ada.log().contains(back));
                 assertEquals("ok", health().path("status").asText());
                 assertEquals("0.0", trouble());
             }
             if (again) {
-                ada.await("it is away again", () -> lines(ada, away) == 2);
+                ada.await("the second outage", () -> lines(ada, down) == 2);
             }
             assertEquals(1, lines(ada, back), ada.log());
             assertFalse(ada.log().contains("\tat "), ada.log());
             assertFalse(ada.log().contains("io.opentelemetry"), ada.log());
 
-            long askedNanos = System.nanoTime();
+            long stopNanos = System.nanoTime();
             ada.end();
-            Duration took = Duration.ofNanos(System.nanoTime() - askedNanos);
+            Duration took = Duration.ofNanos(System.nanoTime() - stopNanos);
             assertTrue(took.compareTo(again ? SOON : SOON_IF_BUSY) < 0, "it took " + took);
         }
     }
@@ -104,6 +104,6 @@ class ReceiverIT {
                 .filter(line -> line.startsWith("murmur_agent_troubles{") && line.contains("\"telemetry\""))
                 .map(line -> line.substring(line.lastIndexOf(' ') + 1))
                 .findFirst()
-                .orElse("untold");
+                .orElse("absent");
     }
 }

@@ -8,13 +8,15 @@ import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.telemetry.OtlpReceiver.Manner;
+import io.murmur.sidecar.telemetry.OtlpReceiver.Mode;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.telemetry.Telemetry;
 import io.murmur.telemetry.export.AgentResource;
+import io.murmur.telemetry.export.ExportListener;
 import io.murmur.telemetry.export.ExportSettings;
 import io.murmur.telemetry.export.Pipeline;
-import io.murmur.telemetry.metric.Holdings;
+import io.murmur.telemetry.metric.AgentSnapshot;
+import io.murmur.telemetry.metric.MetricSet;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.instrumentation.runtimetelemetry.RuntimeTelemetry;
@@ -33,26 +35,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How many time series an agent costs whoever stores its metrics. */
+/** Bounds the number of time series that an agent exports. */
 class SeriesIT {
-    private static final int MOST = 600;
-    /** Where an agent is not asked for more. */
+    private static final int SERIES_MAX = 600;
+    /** The limit for the default metric set. */
     private static final int BASIC = 60;
-    /** What a pipeline allows an instrument: there are more requests that nobody should make than statuses. */
+    /** The cardinality limit of an instrument, which invalid requests can reach. */
     private static final int REQUESTS = 128;
 
-    /** Room for what the SDK adds when its exports fail. */
+    /** Headroom for the series that the SDK adds when exports fail. */
     private static final int OF_FAILURES = 20;
 
     @Test
-    void allSignalsOfAnAgentTogetherAreFewEnough() throws Exception {
+    void theFullSetStaysWithinItsSeriesLimit() throws Exception {
         countSeries(false);
     }
 
-    /** The SDK tries each export for seconds before it counts a failure. */
+    /** A campaign test because the SDK retries an export for seconds before it counts a failure. */
     @Test
     @Tag("campaign")
-    void soAreTheyAfterTheReceiverHasFailed() throws Exception {
+    void theFullSetStaysWithinItsSeriesLimitAfterExportFailures() throws Exception {
         countSeries(true);
     }
 
@@ -61,12 +63,12 @@ class SeriesIT {
         try (OtlpReceiver receiver = new OtlpReceiver()) {
             ExportSettings settings = new ExportSettings(receiver.endpoint(), Map.of(), Duration.ofMinutes(1));
             AgentResource agent = new AgentResource(7, "cup", "kitchen", "1");
-            try (Pipeline pipeline = Pipeline.of(settings, agent, List.of(reader));
+            try (Pipeline pipeline = Pipeline.of(settings, agent, List.of(reader), MetricSet.ALL, ExportListener.NONE);
                     RuntimeTelemetry _ = RuntimeTelemetry.create(pipeline.openTelemetry())) {
                 System.gc();
                 exercise(pipeline);
                 if (failing) {
-                    receiver.behave(Manner.REFUSES);
+                    receiver.setMode(Mode.REJECT);
                     exercise(pipeline);
                     receiver.stop();
                     exercise(pipeline);
@@ -75,8 +77,8 @@ class SeriesIT {
                 int others = all.stream()
                         .mapToInt(metric -> metric.getData().getPoints().size())
                         .sum();
-                int most = Telemetry.seriesMax() + REQUESTS + others + (failing ? 0 : OF_FAILURES);
-                assertTrue(most <= MOST, most + ", of which JVM and SDK " + others + ": " + names(all));
+                int worstCase = Telemetry.seriesMax() + REQUESTS + others + (failing ? 0 : OF_FAILURES);
+                assertTrue(worstCase <= SERIES_MAX, worstCase + ", of which JVM and SDK " + others + ": " + names(all));
                 assertEquals(
                         Set.of("jvm", "otel"),
                         Set.copyOf(names(all).stream()
@@ -89,25 +91,25 @@ class SeriesIT {
 
     @ParameterizedTest
     @EnumSource(Topology.class)
-    void anAgentThatIsNotAskedForMoreTellsFewSeriesAndAllFromTheStart(Topology topology) throws Exception {
-        String place = "127.0.0.1:" + Ports.free(1).getFirst();
-        URI shown = URI.create("http://" + place + "/metrics");
+    void theBasicSetIsSmallAndCompleteFromTheStart(Topology topology) throws Exception {
+        String address = "127.0.0.1:" + Ports.free(1).getFirst();
+        URI shown = URI.create("http://" + address + "/metrics");
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed(topology)) {
-            Sidecar agent = swarm.join(
-                    new TelemetryConfig(receiver.endpoint(), ConfigDuration.parse("100ms"), place, "", 1, 1, 1_000, 8));
-            swarm.join(Observed.telling(receiver, 1));
-            receiver.await("both know both", swarm::complete);
+            Sidecar agent = swarm.join(new TelemetryConfig(
+                    receiver.endpoint(), ConfigDuration.parse("100ms"), address, "", 1, 1, 1_000, 8));
+            swarm.join(Observed.exportingTo(receiver, 1));
+            receiver.await("membership converges", swarm::complete);
             Set<String> before = Observed.series(shown);
             for (String method : List.of("GET", "PUT", "GET", "DELETE", "GET")) {
                 Observed.send(
                         Observed.request(agent, "/v1/entries/cup").method(method, BodyPublishers.ofString("tea")));
             }
-            receiver.await("what the SDK counts", () -> receiver.knows("otel.sdk.processor.span.processed"));
+            receiver.await("what the SDK counts", () -> receiver.hasMetric("otel.sdk.processor.span.processed"));
 
             Set<String> after = Observed.series(shown);
-            int most = after.size() + Holdings.DEAD_MAX;
-            assertTrue(most <= BASIC, most + " series in the worst case: " + String.join("\n", after));
+            int worstCase = after.size() + AgentSnapshot.DEAD_MAX;
+            assertTrue(worstCase <= BASIC, worstCase + " series in the worst case: " + String.join("\n", after));
             Set<String> late = new TreeSet<>(after);
             late.removeAll(before);
             late.removeIf(
@@ -119,7 +121,7 @@ class SeriesIT {
     private static void exercise(Pipeline pipeline) {
         OpenTelemetry openTelemetry = pipeline.openTelemetry();
         Tracer tracer = openTelemetry.getTracer("test");
-        for (int i = 0; i < 5_000; i++) { // more than a queue holds
+        for (int i = 0; i < 5_000; i++) { // overflows the queue
             MurmurSpans.throttleInternal(tracer).startSpan().end();
             openTelemetry.getLogsBridge().get("test").logRecordBuilder().emit();
         }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.protocol.agent.Outcome;
 import io.murmur.protocol.state.Scope;
-import io.murmur.sidecar.telemetry.OtlpReceiver.Manner;
+import io.murmur.sidecar.telemetry.OtlpReceiver.Mode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A receiver that is down, slow or refuses costs the agents nothing but what does not fit, and that is counted. */
+/**
+ * A receiver that is down, slow or rejecting costs agents only the signals that overflow a queue, and those are
+ * counted.
+ */
 class StallIT {
-    /** More spans than the queue of an SDK and the batch on its way hold. */
+    /** Produces more spans than the SDK's queue and one in-flight batch can hold. */
     private static final int WRITES = 4_000;
 
     private static void write(Observed swarm, int count) {
@@ -35,8 +38,11 @@ class StallIT {
         writes.clear();
     }
 
-    /** Writes within a trace, and says whether one such write has arrived: the first ones may still find a full queue. */
-    private static boolean tells(OtlpReceiver receiver, Observed swarm) {
+    /**
+     * Makes a traced write, and returns whether any such span has arrived. The first ones may still find the queue
+     * full.
+     */
+    private static boolean exportsTrace(OtlpReceiver receiver, Observed swarm) {
         try {
             assertEquals(200, Observed.put(swarm.agents().getFirst(), "after", TRACEPARENT));
         } catch (IOException | InterruptedException e) {
@@ -46,38 +52,38 @@ class StallIT {
     }
 
     @Test
-    void whileAReceiverStallsNoUpdateIsLostAndDropsAreCountedOnceItTakesAgain() throws Exception {
+    void aStalledReceiverLosesNoUpdateAndDroppedSpansAreCounted() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
             for (int i = 0; i < 2; i++) {
-                swarm.join(Observed.telling(receiver, 1));
+                swarm.join(Observed.exportingTo(receiver, 1));
             }
-            receiver.await("all know all", swarm::complete);
-            receiver.behave(Manner.STALLS);
-            receiver.await("somebody waits for an answer", () -> receiver.waiting() > 0);
+            receiver.await("membership converges", swarm::complete);
+            receiver.setMode(Mode.STALL);
+            receiver.await("a stalled export", () -> receiver.waiting() > 0);
             write(swarm, WRITES);
-            receiver.await("every update is everywhere", () -> swarm.hold(WRITES));
+            receiver.await("every update is everywhere", () -> swarm.allHaveEntries(WRITES));
 
-            receiver.behave(Manner.TAKES);
+            receiver.setMode(Mode.ACCEPT);
             receiver.await("drops are counted", () -> receiver.sum("otel.sdk.processor.span.processed", true) > 0);
-            int told = receiver.spans().size();
-            receiver.await("it recovers", () -> tells(receiver, swarm));
-            assertTrue(receiver.spans().size() > told);
+            int received = receiver.spans().size();
+            receiver.await("it recovers", () -> exportsTrace(receiver, swarm));
+            assertTrue(receiver.spans().size() > received);
         }
     }
 
     @Test
-    void whileAReceiverRefusesNoUpdateIsLostAndItRecovers() throws Exception {
+    void aRejectingReceiverLosesNoUpdateAndExportsResume() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
-            receiver.behave(Manner.REFUSES);
-            swarm.join(Observed.telling(receiver, 1));
-            swarm.join(Observed.telling(receiver, 1));
-            receiver.await("all know all", swarm::complete);
+            receiver.setMode(Mode.REJECT);
+            swarm.join(Observed.exportingTo(receiver, 1));
+            swarm.join(Observed.exportingTo(receiver, 1));
+            receiver.await("membership converges", swarm::complete);
             write(swarm, 500);
-            receiver.await("every update is everywhere", () -> swarm.hold(500));
-            receiver.behave(Manner.TAKES);
-            receiver.await("it recovers", () -> tells(receiver, swarm));
+            receiver.await("every update is everywhere", () -> swarm.allHaveEntries(500));
+            receiver.setMode(Mode.ACCEPT);
+            receiver.await("it recovers", () -> exportsTrace(receiver, swarm));
         }
     }
 
@@ -86,9 +92,9 @@ class StallIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
             receiver.stop();
-            swarm.join(Observed.telling(receiver, 1));
+            swarm.join(Observed.exportingTo(receiver, 1));
             write(swarm, 500);
-            receiver.await("every update is held", () -> swarm.hold(500));
+            receiver.await("every update is held", () -> swarm.allHaveEntries(500));
         }
     }
 

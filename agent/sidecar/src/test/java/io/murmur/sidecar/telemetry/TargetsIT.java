@@ -5,46 +5,33 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.murmur.config.Config;
-import io.murmur.config.ConfigReader;
 import io.murmur.sidecar.http.ApiServer;
 import io.murmur.sidecar.run.Sidecar;
-import io.murmur.sidecar.security.Keyring;
 import io.murmur.sidecar.testing.Ports;
 import io.murmur.sidecar.testing.Program;
+import io.murmur.sidecar.testing.TestSwarm;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real Prometheus asks one agent of a swarm for all that there is to scrape. */
+/** A real Prometheus discovers all scrape targets of a swarm through one agent. */
 class TargetsIT {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
-    private final Keyring keyring = Keyring.of("murmur", List.of(Keyring.generate(new SecureRandom())));
-
-    private Sidecar start(String name, String seeds, int metrics) throws Exception {
-        Config config = ConfigReader.read("test", """
-                agent: {name: %s, bind: "127.0.0.1:0", join: [%s]}
-                api: {bind: "127.0.0.1:0"}
-                services: {metrics: true}
-                telemetry: {prometheus: "127.0.0.1:%d"}
-                """.formatted(name, seeds, metrics), Map.of());
-        return Sidecar.start(config, keyring, "test", List.of());
+    private static Sidecar start(TestSwarm swarm, String name, int metrics) {
+        return swarm.start("{agent: {name: %s}, services: {metrics: true}, telemetry: {prometheus: '127.0.0.1:%d'}}"
+                .formatted(name, metrics));
     }
 
     @Test
     void prometheusScrapesWhatAnAgentLists() throws Exception {
         Program.onThePath("prometheus");
         List<Integer> ports = Ports.free(2);
-        try (Sidecar ada = start("ada", "", ports.getFirst());
-                Sidecar ben = start(
-                        "ben",
-                        "\"127.0.0.1:%d\"".formatted(ada.node().self().address().port()),
-                        ports.getLast())) {
+        try (TestSwarm swarm = new TestSwarm()) {
+            start(swarm, "ada", ports.getFirst());
+            Sidecar ben = start(swarm, "ben", ports.getLast());
             ApiServer api = ben.api();
             assertNotNull(api);
             ObjectNode configuration = (ObjectNode)
@@ -55,7 +42,7 @@ class TargetsIT {
                         "http_sd_configs": [{"url": "http://127.0.0.1:%d/v1/targets", "refresh_interval": "1s"}],
                         "relabel_configs": [{"source_labels": ["__meta_murmur_agent"], "target_label": "agent"}]}]}
                     """.formatted(api.bound().getPort()));
-            try (Prometheus prometheus = Prometheus.start(folder, configuration)) {
+            try (Prometheus prometheus = Prometheus.start(directory, configuration)) {
                 prometheus
                         .program()
                         .await(

@@ -7,11 +7,10 @@ import io.murmur.config.ConfigDuration;
 import io.murmur.config.TelemetryConfig;
 import io.murmur.sidecar.run.Sidecar;
 import io.murmur.sidecar.telemetry.OtlpReceiver.Told;
+import io.murmur.sidecar.testing.Ports;
 import io.murmur.telemetry.metric.MetricSet;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,7 +23,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real agents, real sockets, and a receiver: what an application, an operator and Prometheus see of one write. */
+/** Tests traces, exemplars and metrics with real agents, real sockets and an OTLP receiver. */
 class TracingIT {
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
     private static final String APPLICATION = "00f067aa0ba902b7";
@@ -35,9 +34,9 @@ class TracingIT {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
             for (int i = 0; i < 5; i++) {
-                swarm.join(Observed.telling(receiver, 0));
+                swarm.join(Observed.exportingTo(receiver, 0));
             }
-            receiver.await("all know all", swarm::complete);
+            receiver.await("membership converges", swarm::complete);
             assertEquals(200, Observed.put(swarm.agents().get(2), "followed", TRACEPARENT));
             receiver.await("six spans", () -> trace(receiver).size() >= 6);
 
@@ -62,12 +61,12 @@ class TracingIT {
     }
 
     @Test
-    void aTraceThatItsApplicationDoesNotRecordIsNotFollowed() throws Exception {
+    void anUnsampledTraceIsNotFollowed() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
-            swarm.join(Observed.telling(receiver, 0));
-            swarm.join(Observed.telling(receiver, 0));
-            receiver.await("all know all", swarm::complete);
+            swarm.join(Observed.exportingTo(receiver, 0));
+            swarm.join(Observed.exportingTo(receiver, 0));
+            receiver.await("membership converges", swarm::complete);
             String unsampled = "00-" + TRACE + "-" + APPLICATION + "-00";
             assertEquals(200, Observed.put(swarm.agents().getFirst(), "unsampled", unsampled));
             assertEquals(200, Observed.put(swarm.agents().getFirst(), "sampled", TRACEPARENT));
@@ -77,10 +76,10 @@ class TracingIT {
     }
 
     @Test
-    void aWatchHasItsSpanWhileItGoesOnAndOneOfTwoParentsIsNotTaken() throws Exception {
+    void anOpenWatchExportsItsSpanAndARepeatedTraceparentIsIgnored() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
-            Sidecar agent = swarm.join(Observed.telling(receiver, 0));
+            Sidecar agent = swarm.join(Observed.exportingTo(receiver, 0));
             HttpRequest.Builder twice = Observed.request(agent, "/v1/members")
                     .header("traceparent", TRACEPARENT)
                     .header("traceparent", TRACEPARENT);
@@ -94,27 +93,27 @@ class TracingIT {
                 try (InputStream events =
                         http.send(watch.build(), BodyHandlers.ofInputStream()).body()) {
                     receiver.await("the watch", () -> !trace(receiver).isEmpty());
-                    assertTrue(events.read() >= 0, "it goes on");
+                    assertTrue(events.read() >= 0, "the watch is still open");
                 }
             }
-            Told told = only(trace(receiver), SpanKind.SPAN_KIND_SERVER);
-            assertEquals("GET /v1/watch", told.span().getName());
-            assertEquals("one=1,two=2", told.span().getTraceState());
+            Told received = only(trace(receiver), SpanKind.SPAN_KIND_SERVER);
+            assertEquals("GET /v1/watch", received.span().getName());
+            assertEquals("one=1,two=2", received.span().getTraceState());
         }
     }
 
     @Test
     void prometheusSeesExemplarsThatLeadToTheTrace() throws Exception {
-        int port = freePort();
+        int port = Ports.free(1).getFirst();
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
-            swarm.join(Observed.telling(receiver, 0));
+            swarm.join(Observed.exportingTo(receiver, 0));
             TelemetryConfig both = new TelemetryConfig(
                     receiver.endpoint(), ConfigDuration.parse("100ms"), "127.0.0.1:" + port, "", 0, 1, 1_000, 8);
             swarm.join(both.with(MetricSet.ALL));
-            receiver.await("all know all", swarm::complete);
+            receiver.await("membership converges", swarm::complete);
             assertEquals(200, Observed.put(swarm.agents().getFirst(), "scraped", TRACEPARENT));
-            receiver.await("the entry is everywhere", () -> swarm.hold(1));
+            receiver.await("the entry is everywhere", () -> swarm.allHaveEntries(1));
             receiver.await("the spans", () -> trace(receiver).size() >= 3);
 
             String scraped = Observed.get(
@@ -128,7 +127,7 @@ class TracingIT {
             Told process = only(trace(receiver), SpanKind.SPAN_KIND_CONSUMER);
             assertTrue(exemplar.contains("span_id=\"" + process.id() + "\""), exemplar);
             assertTrue(scraped.contains("jvm_memory_used_bytes"), "the JVM's");
-            assertTrue(scraped.contains("target_info"), "who it is");
+            assertTrue(scraped.contains("target_info"), "the resource");
         }
     }
 
@@ -136,7 +135,7 @@ class TracingIT {
     void theApiTheJvmAndTheSdkAreMeasuredToo() throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
-            Sidecar agent = swarm.join(Observed.telling(receiver, 1).with(MetricSet.ALL));
+            Sidecar agent = swarm.join(Observed.exportingTo(receiver, 1).with(MetricSet.ALL));
             assertEquals(200, Observed.put(agent, "measured", TRACEPARENT));
             for (String metric : List.of(
                     "http.server.request.duration",
@@ -146,39 +145,39 @@ class TracingIT {
                     "otel.sdk.exporter.span.exported",
                     "otel.sdk.log.created",
                     "murmur.trace.contexts")) {
-                receiver.await(metric, () -> receiver.knows(metric));
+                receiver.await(metric, () -> receiver.hasMetric(metric));
             }
         }
     }
 
     @Test
-    void aFileOfOpenTelemetrysConfigurationSaysWhereSignalsGo(@TempDir Path folder) throws Exception {
+    void aDeclarativeConfigurationFileSetsTheExporters(@TempDir Path directory) throws Exception {
         try (OtlpReceiver receiver = new OtlpReceiver();
                 Observed swarm = new Observed()) {
-            Path file = folder.resolve("otel.yaml");
+            Path file = directory.resolve("otel.yaml");
             Files.writeString(file, declaration(receiver.endpoint()));
             TelemetryConfig declared =
                     new TelemetryConfig("", ConfigDuration.parse("1s"), "", file.toString(), 1, 1, 1_000, 8);
             swarm.join(declared);
             swarm.join(declared);
-            receiver.await("all know all", swarm::complete);
+            receiver.await("membership converges", swarm::complete);
             Sidecar writer = swarm.agents().getFirst();
             assertEquals(200, Observed.put(writer, "declared", TRACEPARENT));
             receiver.await("the trace", () -> trace(receiver).size() >= 3);
             assertEquals(
                     Set.of("SPAN_KIND_SERVER", "SPAN_KIND_PRODUCER", "SPAN_KIND_CONSUMER"),
                     trace(receiver).stream()
-                            .map(told -> told.span().getKind().name())
+                            .map(received -> received.span().getKind().name())
                             .collect(Collectors.toSet()));
             receiver.await(
                     "ids that are derived",
-                    () -> receiver.spans().stream().anyMatch(server -> answers(server, receiver)));
-            receiver.await("the SDK's own", () -> receiver.knows("otel.sdk.span.started"));
+                    () -> receiver.spans().stream().anyMatch(server -> hasClientSpan(server, receiver)));
+            receiver.await("the SDK's own", () -> receiver.hasMetric("otel.sdk.span.started"));
         }
     }
 
-    /** Whether a span is of an exchange at the asked agent, and the asker's is known, too. */
-    private static boolean answers(Told server, OtlpReceiver receiver) {
+    /** Returns whether this is the server span of an exchange whose client span arrived from another agent. */
+    private static boolean hasClientSpan(Told server, OtlpReceiver receiver) {
         return server.span().getName().equals("exchange")
                 && receiver.spans().stream()
                         .anyMatch(client -> client.id().equals(server.parent())
@@ -209,20 +208,15 @@ class TracingIT {
 
     private static List<Told> trace(OtlpReceiver receiver) {
         return receiver.spans().stream()
-                .filter(told -> told.trace().equals(TRACE))
+                .filter(received -> received.trace().equals(TRACE))
                 .toList();
     }
 
     private static Told only(List<Told> all, SpanKind kind) {
-        List<Told> found =
-                all.stream().filter(told -> told.span().getKind() == kind).toList();
+        List<Told> found = all.stream()
+                .filter(received -> received.span().getKind() == kind)
+                .toList();
         assertEquals(1, found.size(), kind.name());
         return found.getFirst();
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -20,9 +20,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** OpenTelemetry's own Weaver behind the Collector: compares what comes with the registry. */
+/** Runs OpenTelemetry Weaver behind the Collector, to check the signals against the registry. */
 final class Weaver implements AutoCloseable {
-    /** Names the folder {@code model} of the semantic conventions that the registry depends on. */
+    /**
+     * The environment variable with the {@code model} directory of the semantic conventions that the registry depends
+     * on.
+     */
     private static final String CONVENTIONS = "SEMANTIC_CONVENTIONS";
 
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -39,42 +42,42 @@ final class Weaver implements AutoCloseable {
         this.ports = ports;
     }
 
-    /** Whether it and what it needs are here. */
+    /** Returns whether Weaver and the conventions are available. */
     static boolean installed() {
         return Program.installed("weaver") && System.getenv(CONVENTIONS) != null;
     }
 
-    /** Why it is not, where it is not. */
+    /** Returns the message for a skipped test. */
     static String missing() {
-        return "skipped: there is no 'weaver' on the PATH, or " + CONVENTIONS + " names no folder 'model' of semantic"
-                + " conventions";
+        return "skipped: there is no 'weaver' on the PATH, or " + CONVENTIONS
+                + " names no directory 'model' of semantic" + " conventions";
     }
 
-    /** Listens. */
-    static Weaver start(Path folder) throws Exception {
+    /** Starts Weaver and waits until it is listening. */
+    static Weaver start(Path directory) throws Exception {
         List<Integer> ports = Ports.free(2);
-        Path output = folder.resolve("findings");
+        Path output = directory.resolve("findings");
         List<String> command = List.of(
                 Program.onThePath("weaver"),
                 "--config=" + ROOT.resolve(".weaver.toml"),
                 "registry",
                 "live-check",
                 "--v2",
-                "--registry=" + registry(folder),
+                "--registry=" + registry(directory),
                 "--format=jsonl",
                 "--output=" + output,
                 "--otlp-grpc-address=127.0.0.1",
                 "--otlp-grpc-port=" + ports.get(0),
                 "--admin-port=" + ports.get(1),
                 "--inactivity-timeout=600");
-        Weaver weaver = new Weaver(Program.start("weaver", folder, command, Map.of()), output, ports);
+        Weaver weaver = new Weaver(Program.start("weaver", directory, command, Map.of()), output, ports);
         weaver.program.awaitAnswer(weaver.admin("/health"));
         return weaver;
     }
 
-    /** Ours, with its dependency where it needs no network. */
-    private static Path registry(Path folder) throws IOException {
-        Path copy = Files.createDirectory(folder.resolve("registry"));
+    /** Copies the registry, pointing its dependency at the local conventions. */
+    private static Path registry(Path directory) throws IOException {
+        Path copy = Files.createDirectory(directory.resolve("registry"));
         try (Stream<Path> files = Files.list(ROOT.resolve("telemetry-schema/registry"))) {
             for (Path file : files.toList()) {
                 String text = Files.readString(file);
@@ -89,7 +92,7 @@ final class Weaver implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + ports.get(1) + path);
     }
 
-    /** A configuration of the Collector by which everything goes on to it, too. */
+    /** Returns a Collector configuration that also forwards every signal to Weaver. */
     String onwards(String traces) {
         return """
                 exporters: {otlp_grpc/weaver: {endpoint: "127.0.0.1:%d", tls: {insecure: true}, compression: none}}
@@ -101,7 +104,7 @@ final class Weaver implements AutoCloseable {
                 """.formatted(ports.get(0), traces);
     }
 
-    /** Ends the listening; it ends well only where it found no violation. */
+    /** Stops Weaver, and fails if it found a violation. */
     void stop() throws Exception {
         HttpRequest request = HttpRequest.newBuilder(admin("/stop"))
                 .POST(BodyPublishers.noBody())
@@ -119,21 +122,21 @@ final class Weaver implements AutoCloseable {
         assertEquals(0, ended, program.log());
     }
 
-    /** The agents whose signals came. */
+    /** Returns the ids of the agents whose signals arrived. */
     Set<String> agents() throws IOException {
         Set<String> ids = new TreeSet<>();
         try (Stream<String> samples = Files.lines(report())) {
             samples.forEach(sample -> {
-                Matcher told = AGENT.matcher(sample);
-                while (told.find()) {
-                    ids.add(told.group(1));
+                Matcher matcher = AGENT.matcher(sample);
+                while (matcher.find()) {
+                    ids.add(matcher.group(1));
                 }
             });
         }
         return ids;
     }
 
-    /** What was found, a sample a line, too much to hold. */
+    /** Returns the report, which has one sample per line and is too large to load. */
     private Path report() throws IOException {
         try (Stream<Path> files = Files.list(findings)) {
             return files.findFirst().orElseThrow();

@@ -7,20 +7,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A small disk that only one process and its children see: no other program, and nobody's root, is needed. */
+/** A small tmpfs that is private to one process tree. It needs no root privileges. */
 final class Disk {
     private Disk() {}
 
-    /** What a command must begin with, so that a folder is on such a disk for it. */
-    static List<String> mounting(Path folder, int mebibytes) {
+    /** Returns the command prefix that mounts the disk on a directory. */
+    static List<String> mounting(Path directory, int mebibytes) {
         String mount = "mount -t tmpfs -o size=" + mebibytes + "m murmur \"$0\" && exec \"$@\"";
-        return List.of("unshare", "--map-root-user", "--mount", "sh", "-c", mount, folder.toString());
+        return List.of("unshare", "--map-root-user", "--mount", "sh", "-c", mount, directory.toString());
     }
 
-    /** Whether this system lets its users have such disks. */
-    static boolean possible(Path folder) throws IOException, InterruptedException {
-        List<String> command =
-                Stream.concat(mounting(folder, 1).stream(), Stream.of("true")).toList();
+    /** Returns whether this system lets unprivileged users mount one. */
+    static boolean possible(Path directory) throws IOException, InterruptedException {
+        List<String> command = Stream.concat(mounting(directory, 1).stream(), Stream.of("true"))
+                .toList();
         try {
             return new ProcessBuilder(command).start().waitFor() == 0;
         } catch (IOException noSuchProgram) {
@@ -28,16 +28,16 @@ final class Disk {
         }
     }
 
-    /** A folder as a process sees it. */
-    static Path seenBy(long pid, Path folder) {
-        return Path.of("/proc/" + pid + "/root" + folder);
+    /** Returns the path to a directory in a process's mount namespace. */
+    static Path seenBy(long pid, Path directory) {
+        return Path.of("/proc/" + pid + "/root" + directory);
     }
 
-    /** Deletes what is in a folder. */
-    static void empty(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    /** Deletes a directory's contents. */
+    static void empty(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                if (!file.equals(folder)) {
+                if (!file.equals(directory)) {
                     Files.delete(file);
                 }
             }

@@ -23,60 +23,61 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A healthy day without an alert, in minutes. Real agents are recorded with the users' own time constants; the users' rules
- * then judge 24 hours that are made of what was recorded. This shows that neither the rules' windows nor coincidences of what
- * healthy agents do make an alert. It does not show what only happens after hours, such as a leak.
+ * Checks, in minutes, that no alert fires in a healthy day. Records real agents at the default intervals, then
+ * evaluates the shipped rules on 24 hours built from the recording. This catches false alerts from the rules' windows
+ * and from coinciding events, but not slow effects such as a leak.
  *
- * <p>{@code -Dmurmur.crowd=50}, {@code -Dmurmur.recorded=2} and {@code -Dmurmur.hours=3} make it shorter: agents in groups,
- * minutes that are recorded, hours that are judged.
+ * <p>To shorten it, set the swarm size, recorded minutes and evaluated hours: {@code -Dmurmur.crowd=50},
+ * {@code -Dmurmur.recorded=2}, {@code -Dmurmur.hours=3}.
  */
 @Tag("campaign")
 class HealthyDayIT {
     private static final int MINUTES = Integer.getInteger("murmur.recorded", 5);
     private static final int HOURS = Integer.getInteger("murmur.hours", 24);
     private static final int CROWD = Integer.getInteger("murmur.crowd", 300);
-    /** Until the oldest value that is looked at is one of settled swarms. */
+    /** Ensures that even the oldest recorded sample comes from a settled swarm. */
     private static final Duration WARM_UP = Duration.ofMinutes(1);
 
-    private static final Setting FIVE = Setting.flat("ada", "ben", "cleo", "dan", "eve");
-    private static final String ORCHARD = FIVE.places().getFirst().swarm();
+    private static final Layout FIVE = Layout.flat("ada", "ben", "cleo", "dan", "eve");
+    private static final String ORCHARD = FIVE.agents().getFirst().swarm();
 
     @TempDir
-    private static Path folder = Path.of("");
+    private static Path directory = Path.of("");
 
-    private static @Nullable Day day;
+    private static @Nullable SyntheticDay day;
 
     static Stream<Arguments> swarms() {
         return Stream.of(
                 Arguments.of("5 agents", Set.of(ORCHARD)),
                 Arguments.of(
-                        CROWD + " agents in groups, and those at the same Collector", Set.of(ORCHARD, Crowd.SWARM)));
+                        CROWD + " agents in groups, and those at the same Collector",
+                        Set.of(ORCHARD, InProcessSwarm.SWARM)));
     }
 
     @BeforeAll
     static void record() throws Exception {
         Program.onThePath("promtool");
         Path rules = Path.of(Prometheus.configuration().at("/rule_files/0").asText());
-        try (Scene scene = new Scene(folder, FIVE, Pace.USERS)) {
-            scene.start();
-            try (Crowd crowd = new Crowd(CROWD, scene.collector())) {
-                Prometheus prometheus = scene.prometheus();
+        try (Deployment deployment = new Deployment(directory, FIVE, Speedup.NONE)) {
+            deployment.start();
+            try (InProcessSwarm crowd = new InProcessSwarm(CROWD, deployment.collector())) {
+                Prometheus prometheus = deployment.prometheus();
                 String settled = "sum(max by (murmur_swarm_name, murmur_group_id)"
                         + " (murmur_membership_size{murmur_member_state=\"alive\"})) == "
-                        + (crowd.size() + FIVE.places().size());
+                        + (crowd.size() + FIVE.agents().size());
                 prometheus
                         .program()
                         .await(
                                 "all are in their groups",
                                 () -> !prometheus.query(settled).isEmpty());
                 prometheus.program().endsWithin(WARM_UP.plusMinutes(MINUTES));
-                day = new Day(Recording.read(prometheus, judged(prometheus, rules), MINUTES), rules);
+                day = new SyntheticDay(Recording.read(prometheus, ruleInputs(prometheus, rules), MINUTES), rules);
             }
         }
     }
 
-    /** The metrics that the rules speak of, without those that they make. */
-    private static Set<String> judged(Prometheus prometheus, Path rules) throws Exception {
+    /** Returns the metrics that the rules read, excluding those that they record. */
+    private static Set<String> ruleInputs(Prometheus prometheus, Path rules) throws Exception {
         Set<String> names = new TreeSet<>();
         String text = Files.readString(rules);
         prometheus.get("/api/v1/label/__name__/values").forEach(name -> names.add(name.asText()));
@@ -88,13 +89,13 @@ class HealthyDayIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("swarms")
     void noAlertFiresInAHealthyDay(String name, Set<String> swarms) throws Exception {
-        Day all = Objects.requireNonNull(day);
-        Day told = new Day(all.recording().of(swarms), all.rules());
+        SyntheticDay all = Objects.requireNonNull(day);
+        SyntheticDay selected = new SyntheticDay(all.recording().of(swarms), all.rules());
         List<String> fired = new ArrayList<>();
         for (int hour = 0; hour < HOURS; hour++) {
-            String fault = told.hour(hour, folder);
-            if (!fault.isEmpty()) {
-                fired.add("hour " + hour + ": " + fault);
+            String failure = selected.hour(hour, directory);
+            if (!failure.isEmpty()) {
+                fired.add("hour " + hour + ": " + failure);
             }
         }
         assertEquals(List.of(), fired, name);

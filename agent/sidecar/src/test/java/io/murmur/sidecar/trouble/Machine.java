@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.murmur.sidecar.testing.ProcessSwarm;
 import io.murmur.sidecar.testing.Program;
-import io.murmur.sidecar.trouble.Afflictions.State;
+import io.murmur.sidecar.trouble.FaultInjector.State;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One agent, started with the launcher's options, and what can happen to the machine that it is on. */
+/** An agent process with the launcher's JVM options, and the faults that can be injected into its machine. */
 final class Machine implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int DISK_MIB = 64;
@@ -29,54 +29,50 @@ final class Machine implements AutoCloseable {
     private final String name;
     private final int port;
     private final String api;
-    private final Path folder;
+    private final Path directory;
     private final Path data;
     private final Map<String, String> environment;
     private final boolean smallDisk;
     private @Nullable Program agent;
 
     /**
-     * Prepares one.
+     * Prepares the machine without starting its agent.
      *
-     * @param port where the agent is bound
-     * @param smallDisk whether its data is on a disk of its own that can be filled
+     * @param port the agent's gossip port
+     * @param smallDisk whether the data directory is on a private disk that can be filled
      */
     Machine(Path parent, String name, int port, int api, Map<String, String> environment, boolean smallDisk)
             throws IOException {
         this.name = name;
         this.port = port;
         this.api = "http://127.0.0.1:" + api;
-        this.folder = Files.createDirectory(parent.resolve(name));
-        this.data = Files.createDirectory(folder.resolve("data"));
+        this.directory = Files.createDirectory(parent.resolve(name));
+        this.data = Files.createDirectory(directory.resolve("data"));
         this.environment = new HashMap<>(environment);
         this.smallDisk = smallDisk;
         ProcessSwarm.set(this.environment, "agent.name", name);
         ProcessSwarm.set(this.environment, "agent.bind", "127.0.0.1:" + port);
         ProcessSwarm.set(this.environment, "api.bind", "127.0.0.1:" + api);
         ProcessSwarm.set(this.environment, "store.dataDir", data.toString());
-        State.WELL.write(folder.resolve("afflictions"));
-        Afflictions.patchClocks(folder.resolve("patched"));
-    }
-
-    String name() {
-        return name;
+        State.HEALTHY.write(directory.resolve("faults"));
+        FaultInjector.patchClocks(directory.resolve("patched"));
     }
 
     int port() {
         return port;
     }
 
-    /** Starts its agent, and waits until it answers. */
+    /** Starts the agent and waits until its API responds. */
     void start() throws Exception {
         launch();
         awaitAnswer();
     }
 
-    /** Starts its agent. */
+    /** Starts the agent without waiting. */
     void launch() throws IOException {
         List<String> command = new ArrayList<>(smallDisk ? Disk.mounting(data, DISK_MIB) : List.of());
         command.addAll(command());
-        agent = Program.start(name, folder, command, environment);
+        agent = Program.start(name, directory, command, environment);
     }
 
     void awaitAnswer() throws Exception {
@@ -104,10 +100,11 @@ final class Machine implements AutoCloseable {
                 "-XX:ConcGCThreads=1",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Xmx64m",
-                Afflictions.option(folder.resolve("afflictions")),
+                FaultInjector.option(directory.resolve("faults")),
                 "-cp",
-                String.join(File.pathSeparator, folder.resolve("patched").toString(), ProcessSwarm.classPath(), tests),
-                Afflictions.class.getName(),
+                String.join(
+                        File.pathSeparator, directory.resolve("patched").toString(), ProcessSwarm.classPath(), tests),
+                FaultInjector.class.getName(),
                 "agent");
     }
 
@@ -118,11 +115,7 @@ final class Machine implements AutoCloseable {
         return agent;
     }
 
-    boolean running() {
-        return agent != null && agent.running();
-    }
-
-    /** Its process stands still, and is not gone. */
+    /** Suspends the process. */
     void freeze() throws Exception {
         signal("STOP");
     }
@@ -139,18 +132,18 @@ final class Machine implements AutoCloseable {
         }
     }
 
-    /** Loses all that the agent kept, as a new machine in the place of a broken one does. */
+    /** Restarts the agent with an empty data directory, as on a replacement machine. */
     void replace() throws Exception {
         agent().kill();
         Disk.empty(data);
         start();
     }
 
-    void afflict(long aheadMillis, int heapPercent) throws IOException {
-        new State(aheadMillis, heapPercent).write(folder.resolve("afflictions"));
+    void injectFaults(long aheadMillis, int heapPercent) throws IOException {
+        new State(aheadMillis, heapPercent).write(directory.resolve("faults"));
     }
 
-    /** Leaves no room on its disk. */
+    /** Fills the disk completely. */
     void fillDisk() throws IOException {
         try (OutputStream ballast =
                 Files.newOutputStream(Disk.seenBy(agent().pid(), data).resolve("ballast"))) {
@@ -159,7 +152,7 @@ final class Machine implements AutoCloseable {
                 ballast.write(block);
             }
         } catch (IOException full) {
-            // as was wanted
+            // expected
         }
     }
 
@@ -167,7 +160,7 @@ final class Machine implements AutoCloseable {
         Files.delete(Disk.seenBy(agent().pid(), data).resolve("ballast"));
     }
 
-    /** Writes an entry, and returns the status of the answer. */
+    /** Writes an entry and returns the response status. */
     int put(String key, byte[] value) throws IOException, InterruptedException {
         return send(entry(key).PUT(BodyPublishers.ofByteArray(value)));
     }
@@ -184,13 +177,13 @@ final class Machine implements AutoCloseable {
         return HTTP.send(request.build(), BodyHandlers.discarding()).statusCode();
     }
 
-    /** How many agents its agent counts in the whole swarm; 0 where nobody knows. */
+    /** Returns the agent's count of the whole swarm, or 0 if it has none. */
     int counted() throws IOException, InterruptedException {
-        HttpRequest question =
+        HttpRequest request =
                 HttpRequest.newBuilder(URI.create(api + "/v1/count")).build();
-        JsonNode answer = new ObjectMapper()
-                .readTree(HTTP.send(question, BodyHandlers.ofString()).body());
-        return answer.path("live").asInt();
+        JsonNode response = new ObjectMapper()
+                .readTree(HTTP.send(request, BodyHandlers.ofString()).body());
+        return response.path("live").asInt();
     }
 
     @Override

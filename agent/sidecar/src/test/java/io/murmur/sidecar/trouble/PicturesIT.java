@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.murmur.sidecar.picture.Draw;
 import io.murmur.sidecar.testing.Program;
-import io.murmur.sidecar.trouble.Row.Alarm;
+import io.murmur.sidecar.trouble.Row.ExpectedAlert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What an operator sees of a trouble. Every dashboard is drawn to {@code target/pictures}, to be looked at.
+ * Renders every dashboard during a failure to {@code target/pictures}, for inspection and for the manual.
  *
- * <p>{@code -Dmurmur.pace=1} draws them with the users' own time constants.
+ * <p>{@code -Dmurmur.pace=1} uses the shipped intervals.
  */
 @Tag("campaign")
 class PicturesIT {
@@ -32,9 +32,9 @@ class PicturesIT {
             List.of("killed", "parted evenly", "no leader", "flood of writes", "Collector away");
     private static final Path DASHBOARDS = Path.of("../../telemetry-schema/dashboards");
     private static final Path PICTURES = Path.of("target", "pictures");
-    private static final Pace PACE = new Pace(Integer.getInteger("murmur.pace", 5));
-    /** How long all is well, and then the trouble lasts. */
-    private static final Duration EACH = Duration.ofMinutes(4);
+    private static final Speedup PACE = new Speedup(Integer.getInteger("murmur.pace", 5));
+    /** The length of the healthy phase, and of the failure that follows. */
+    private static final Duration PHASE = Duration.ofMinutes(4);
 
     private static final Duration SCRAPE = Duration.ofSeconds(15);
     private static final String WRITER = "ada";
@@ -42,7 +42,7 @@ class PicturesIT {
     private static final int NOTE_BYTES = 100;
 
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @BeforeAll
     static void findPrograms() {
@@ -51,23 +51,23 @@ class PicturesIT {
     }
 
     static Stream<Row> seen() {
-        return Matrix.TROUBLES.stream().filter(row -> SEEN.contains(row.name()));
+        return AlertMatrix.TROUBLES.stream().filter(row -> SEEN.contains(row.name()));
     }
 
     @ParameterizedTest
     @MethodSource("seen")
     void theOverviewNamesTheTroubleAndNoPanelFails(Row row) throws Exception {
         Path pictures = Files.createDirectories(PICTURES.resolve(row.name().replace(' ', '-')));
-        try (Scene scene = new Scene(folder, row.setting(), PACE)) {
-            scene.start();
-            pass(scene);
-            row.provoke().take(scene);
-            pass(scene);
+        try (Deployment deployment = new Deployment(directory, row.layout(), PACE)) {
+            deployment.start();
+            runPhase(deployment);
+            row.inject().run(deployment);
+            runPhase(deployment);
             Draw.main(
-                    scene.prometheus().address(),
+                    deployment.prometheus().address(),
                     dashboards().toString(),
                     pictures.toString(),
-                    Long.toString(PACE.of(EACH).multipliedBy(2).toSeconds()),
+                    Long.toString(PACE.of(PHASE).multipliedBy(2).toSeconds()),
                     Long.toString(PACE.of(SCRAPE).toSeconds()));
         }
         for (Path dashboard : list(DASHBOARDS)) {
@@ -75,24 +75,24 @@ class PicturesIT {
             assertFalse(Files.readString(pictures.resolve(drawn)).contains("Error: "), drawn);
         }
         String overview = Files.readString(pictures.resolve("overview.svg"));
-        for (Alarm alarm : row.alarms()) {
-            assertTrue(overview.contains(alarm.alert()), alarm.alert());
+        for (ExpectedAlert expected : row.expectedAlerts()) {
+            assertTrue(overview.contains(expected.alert()), expected.alert());
         }
     }
 
-    /** Lets time go by, while an application writes now and then. */
-    private static void pass(Scene scene) throws Exception {
-        Watch watch = new Watch(scene.prometheus());
+    /** Waits for one phase, writing occasionally as an application would. */
+    private static void runPhase(Deployment deployment) throws Exception {
+        AlertMonitor monitor = new AlertMonitor(deployment.prometheus());
         int count = 0;
         do {
-            scene.machine(WRITER).put("note-" + count++ % NOTES, new byte[NOTE_BYTES]);
-        } while (watch.elapsed().compareTo(PACE.of(EACH)) < 0 && watch.waits());
+            deployment.machine(WRITER).put("note-" + count++ % NOTES, new byte[NOTE_BYTES]);
+        } while (monitor.elapsed().compareTo(PACE.of(PHASE)) < 0 && monitor.pause());
     }
 
-    /** The users' dashboards at this pace. */
+    /** Writes copies of the dashboards with shortened durations. */
     private Path dashboards() throws IOException {
         ObjectMapper json = new ObjectMapper();
-        Path paced = Files.createDirectory(folder.resolve("dashboards"));
+        Path paced = Files.createDirectory(directory.resolve("dashboards"));
         for (Path file : list(DASHBOARDS)) {
             JsonNode dashboard = json.readTree(file.toFile());
             for (JsonNode target : dashboard.findParents("expr")) {
@@ -103,8 +103,8 @@ class PicturesIT {
         return paced;
     }
 
-    private static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
         }
     }

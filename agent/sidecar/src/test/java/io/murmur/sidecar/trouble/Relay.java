@@ -12,40 +12,40 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The network between agents of one machine, which can be parted. Each agent is told to others under an address of the relay,
- * and what it sends comes from that address, too.
+ * A loopback UDP relay that can partition agents. Each agent advertises a relay address, and its datagrams appear to
+ * come from that address.
  */
 final class Relay implements AutoCloseable {
     private static final int DATAGRAM_BYTES_MAX = 1 << 16;
 
-    private final Map<SocketAddress, Line> lines = new ConcurrentHashMap<>();
+    private final Map<SocketAddress, Link> links = new ConcurrentHashMap<>();
     private volatile List<List<Integer>> sides = List.of();
 
-    /** One agent's connection; {@code outside} is where others send to. */
-    private record Line(InetSocketAddress agent, DatagramChannel outside) {}
+    /** An agent's link. Peers send to {@code outside}. */
+    private record Link(InetSocketAddress agent, DatagramChannel outside) {}
 
-    /** Connects an agent that is bound to a port, and returns the port under which others find it. */
+    /** Attaches the agent that is bound to {@code port}, and returns the port that it should advertise. */
     int connect(int port) throws IOException {
         InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         DatagramChannel outside = DatagramChannel.open().bind(new InetSocketAddress(loopback, 0));
-        Line line = new Line(new InetSocketAddress(loopback, port), outside);
-        lines.put(line.agent, line);
-        Thread.ofVirtual().name("relay-" + port).start(() -> carry(line));
+        Link link = new Link(new InetSocketAddress(loopback, port), outside);
+        links.put(link.agent, link);
+        Thread.ofVirtual().name("relay-" + port).start(() -> forward(link));
         return ((InetSocketAddress) outside.getLocalAddress()).getPort();
     }
 
-    private void carry(Line to) {
+    private void forward(Link to) {
         ByteBuffer datagram = ByteBuffer.allocateDirect(DATAGRAM_BYTES_MAX);
         while (to.outside.isOpen()) {
             try {
                 datagram.clear();
                 SocketAddress source = to.outside.receive(datagram);
-                Line from = source == null ? null : lines.get(source);
+                Link from = source == null ? null : links.get(source);
                 if (from != null && passes(from.agent.getPort(), to.agent.getPort())) {
                     from.outside.send(datagram.flip(), to.agent);
                 }
             } catch (IOException lost) {
-                // as datagrams are
+                // treat it as packet loss
             }
         }
     }
@@ -55,20 +55,20 @@ final class Relay implements AutoCloseable {
         return parted.isEmpty() || parted.stream().anyMatch(side -> side.contains(from) && side.contains(to));
     }
 
-    /** From now on only agents of one side hear each other, by the ports they are bound to. */
-    void part(List<List<Integer>> between) {
+    /** Delivers datagrams only within each side. A side lists its agents' bound ports. */
+    void partition(List<List<Integer>> between) {
         sides = new CopyOnWriteArrayList<>(between);
     }
 
-    /** All hear all again. */
+    /** Removes the partition. */
     void heal() {
         sides = List.of();
     }
 
     @Override
     public void close() throws IOException {
-        for (Line line : lines.values()) {
-            line.outside.close();
+        for (Link link : links.values()) {
+            link.outside.close();
         }
     }
 }

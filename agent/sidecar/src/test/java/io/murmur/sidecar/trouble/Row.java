@@ -6,71 +6,66 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A trouble, and what an operator must be told of it. Whatever is neither among the alarms nor among the companions must stay
- * quiet, and everything must end when the trouble does.
+ * A failure and the alerts that it must raise. No other alert may fire, and all must resolve when the failure ends.
  *
- * @param name of the row
- * @param setting before anything happens
- * @param provoke begins the trouble
- * @param relieve ends it
- * @param alarms that must fire
- * @param companions alerts that may fire besides, since they are true as well
- * @param needsDisk whether a small disk must be had
- * @param ends how long after the trouble all is quiet again, with the users' constants
+ * @param name the row's name
+ * @param layout the initial deployment
+ * @param inject injects the failure
+ * @param recover ends the failure
+ * @param expectedAlerts the alerts that must fire
+ * @param allowedAlerts further alerts that may fire, because they are also true
+ * @param needsDisk whether the row needs a small disk
+ * @param ends the time for alerts to resolve, at the shipped intervals
  */
 record Row(
         String name,
-        Setting setting,
-        Step provoke,
-        Step relieve,
-        List<Alarm> alarms,
-        Set<String> companions,
+        Layout layout,
+        Step inject,
+        Step recover,
+        List<ExpectedAlert> expectedAlerts,
+        Set<String> allowedAlerts,
         boolean needsDisk,
         Duration ends) {
     private static final Duration ENDS = Duration.ofMinutes(2);
 
-    /** Something that is done to a scene. */
+    /** An action on a deployment. */
     @FunctionalInterface
     interface Step {
-        Step NONE = scene -> {};
+        Step NONE = deployment -> {};
 
-        void take(Scene scene) throws Exception;
+        void run(Deployment deployment) throws Exception;
     }
 
     /**
      * An alert that must fire.
      *
-     * @param within how long after the trouble began, with the users' constants
-     * @param words that its summaries must have between them: who and where
+     * @param within the deadline from the start of the failure, at the shipped intervals
+     * @param words the names, zones and swarms that its summaries must contain between them
      */
-    record Alarm(String alert, Duration within, List<String> words) {}
+    record ExpectedAlert(String alert, Duration within, List<String> words) {}
 
-    /** A row without any alarm yet: nothing may fire. */
-    static Row of(String name, Setting setting, Step provoke, Step relieve) {
-        return new Row(name, setting, provoke, relieve, List.of(), Set.of(), false, ENDS);
+    /** Creates a row in which no alert may fire. */
+    static Row of(String name, Layout layout, Step provoke, Step relieve) {
+        return new Row(name, layout, provoke, relieve, List.of(), Set.of(), false, ENDS);
     }
 
     Row fires(String alert, Duration within, String... words) {
-        List<Alarm> more = new ArrayList<>(alarms);
-        more.add(new Alarm(alert, within, List.of(words)));
-        return new Row(name, setting, provoke, relieve, more, companions, needsDisk, ends);
+        List<ExpectedAlert> more = new ArrayList<>(expectedAlerts);
+        more.add(new ExpectedAlert(alert, within, List.of(words)));
+        return new Row(name, layout, inject, recover, more, allowedAlerts, needsDisk, ends);
     }
 
     Row mayFire(String... alerts) {
-        return new Row(name, setting, provoke, relieve, alarms, Set.of(alerts), needsDisk, ends);
+        return new Row(name, layout, inject, recover, expectedAlerts, Set.of(alerts), needsDisk, ends);
     }
 
     Row onSmallDisk() {
-        return new Row(name, setting, provoke, relieve, alarms, companions, true, ends);
-    }
-
-    Row endsWithin(Duration time) {
-        return new Row(name, setting, provoke, relieve, alarms, companions, needsDisk, time);
+        return new Row(name, layout, inject, recover, expectedAlerts, allowedAlerts, true, ends);
     }
 
     boolean expects(String alert) {
-        return companions.contains(alert)
-                || alarms.stream().anyMatch(alarm -> alarm.alert().equals(alert));
+        return allowedAlerts.contains(alert)
+                || expectedAlerts.stream().anyMatch(expected -> expected.alert().equals(alert));
     }
 
     @Override

@@ -20,22 +20,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The matrix of troubles and alerts. What was measured is added to {@code target/troubles.md}.
+ * Runs the matrix of failures and alerts. Appends the timings to {@code target/troubles.md}.
  *
- * <p>{@code -Dmurmur.pace=1} runs the campaign with the users' own time constants, {@code -Dmurmur.rows=killed,frozen} some of
- * its rows.
+ * <p>{@code -Dmurmur.pace=1} runs the campaign at the shipped intervals, and {@code -Dmurmur.rows=killed,frozen}
+ * selects rows.
  */
 class TroubleIT {
-    private static final Pace PACE = new Pace(Integer.getInteger("murmur.pace", 15));
+    private static final Speedup PACE = new Speedup(Integer.getInteger("murmur.pace", 15));
     private static final Path TABLE = Path.of("target", "troubles.md");
     private static final List<String> QUICK = List.of("killed");
-    /** Longer than anything must last before an alert fires. */
+    /** Longer than any alert's pending period. */
     private static final Duration HOLD = Duration.ofMinutes(Integer.getInteger("murmur.hold", 12));
 
     @TempDir
-    private static Path folder = Path.of("");
+    private static Path directory = Path.of("");
 
-    private static @Nullable Scene scene;
+    private static @Nullable Deployment deployment;
 
     @BeforeAll
     static void findPrograms() {
@@ -44,12 +44,12 @@ class TroubleIT {
     }
 
     static Stream<Row> quick() {
-        return Matrix.TROUBLES.stream().filter(row -> QUICK.contains(row.name()));
+        return AlertMatrix.TROUBLES.stream().filter(row -> QUICK.contains(row.name()));
     }
 
     static Stream<Row> all() {
         List<String> wanted = List.of(System.getProperty("murmur.rows", "").split(",", -1));
-        return Stream.concat(Matrix.TROUBLES.stream(), Matrix.HEALTHY.stream())
+        return Stream.concat(AlertMatrix.TROUBLES.stream(), AlertMatrix.HEALTHY.stream())
                 .filter(row -> wanted.equals(List.of("")) || wanted.contains(row.name()));
     }
 
@@ -68,34 +68,34 @@ class TroubleIT {
 
     private void run(Row row, Duration hold) throws Exception {
         assumeTrue(
-                !row.needsDisk() || Disk.possible(folder),
+                !row.needsDisk() || Disk.possible(directory),
                 "skipped: this system does not let its users mount a file system of their own (unshare --map-root-user)");
-        Trial.Report report = Trial.run(row, scene(row), PACE, hold);
+        RowRunner.Report report = RowRunner.run(row, deployment(row), PACE, hold);
         note(report.lines());
         assertEquals(List.of(), report.faults(), row.name());
     }
 
-    /** The last row's, if that left it as it was; starting a swarm takes most of the time of a row. */
-    private static Scene scene(Row row) throws Exception {
-        if (scene == null || !scene.suits(row)) {
+    /** Reuses the previous row's deployment if possible, because starting a swarm takes most of a row's time. */
+    private static Deployment deployment(Row row) throws Exception {
+        if (deployment == null || !deployment.suits(row)) {
             close();
-            Scene next = new Scene(Files.createTempDirectory(folder, "scene"), row.setting(), PACE);
+            Deployment next = new Deployment(Files.createTempDirectory(directory, "deployment"), row.layout(), PACE);
             try {
                 next.start();
             } catch (Exception | AssertionError e) {
                 next.close();
                 throw e;
             }
-            scene = next;
+            deployment = next;
         }
-        return scene;
+        return deployment;
     }
 
     @AfterAll
     static void close() throws IOException {
-        if (scene != null) {
-            scene.close();
-            scene = null;
+        if (deployment != null) {
+            deployment.close();
+            deployment = null;
         }
     }
 

@@ -1,7 +1,7 @@
 /**
- * The matrix of troubles and alerts: what an operator is told of each trouble, with real agents, the real Collector and the real
- * Prometheus. {@link io.murmur.sidecar.trouble.Row} is one of its rows, {@link io.murmur.sidecar.trouble.Matrix} has them all,
- * {@link io.murmur.sidecar.trouble.Trial} runs any.
+ * Tests which alerts each failure raises, with real agents, a real Collector and a real Prometheus.
+ * {@link io.murmur.sidecar.trouble.AlertMatrix} lists the cases, {@link io.murmur.sidecar.trouble.Row} describes one, and
+ * {@link io.murmur.sidecar.trouble.RowRunner} runs it.
  */
 @NullMarked
 package io.murmur.sidecar.trouble;

@@ -7,36 +7,33 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.resources.Resource;
 
 /**
- * The resource of every signal of one agent: the agent, as an instance of the service.
+ * The OpenTelemetry resource of an agent's signals. The agent is an instance of the service {@code murmur}.
  *
  * @param id the agent's id
- * @param name for humans
- * @param swarm the name of the swarm
- * @param zone the location that the agent tells; empty if it tells none
- * @param version of the software
+ * @param name the agent's human-readable name
+ * @param swarm the swarm's name
+ * @param zone the agent's zone, or empty
+ * @param version the software version
  */
 public record AgentResource(long id, String name, String swarm, String zone, String version) {
-    /** Makes the resource of an agent that tells no location. */
+    /** Creates the resource of an agent without a zone. */
     public AgentResource(long id, String name, String swarm, String version) {
         this(id, name, swarm, "", version);
     }
 
-    /**
-     * Returns the resource for an SDK. Attributes from the environment of the process replace all others but the
-     * agent's identity.
-     */
+    /** Returns the SDK resource. Attributes from environment variables override all but the agent's identity. */
     public Resource resource() {
-        return resource(ListedAttributes.OF_PROCESS);
+        return resource(ListedAttributes.FROM_ENVIRONMENT);
     }
 
-    Resource resource(Attributes ofProcess) {
+    Resource resource(Attributes fromEnvironment) {
         return Resource.getDefault()
                 .merge(Resource.create(service()))
-                .merge(Resource.create(ofProcess))
+                .merge(Resource.create(fromEnvironment))
                 .merge(Resource.create(agent()));
     }
 
-    /** Returns the agent's identity, and the service that it is an instance of. */
+    /** Returns the attributes that identify the agent and its service. */
     public Attributes identity() {
         return service().toBuilder().putAll(agent()).build();
     }

@@ -20,18 +20,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Has an endpoint for Prometheus call each metric as the Collector does. The two translate units differently: the Collector
- * calls a gauge without unit a ratio, and takes a unit in words for no unit.
+ * Makes the agent's Prometheus endpoint name metrics as the Collector does. The two translate units differently: the
+ * Collector appends {@code _ratio} to a dimensionless gauge, and ignores a unit that is a plain word.
  *
- * @param set with all metrics, the endpoint tells those under its own names, too
+ * @param set with the full set, renamed metrics are also exported under the endpoint's own names
  */
-public record CollectorNames(MetricReader to, MetricSet set) implements MetricReader {
-    /** What Prometheus has a word for. */
+public record CollectorNames(MetricReader delegate, MetricSet set) implements MetricReader {
+    /** The units that both translate to the same suffix. */
     private static final Set<String> UNITS = Set.of("1", "s", "ms", "By", "%", "");
 
     @Override
     public void register(CollectionRegistration metrics) {
-        to.register(new CollectionRegistration() {
+        delegate.register(new CollectionRegistration() {
             @Override
             public Collection<MetricData> collectAllMetrics() {
                 return named(metrics.collectAllMetrics());
@@ -46,9 +46,9 @@ public record CollectorNames(MetricReader to, MetricSet set) implements MetricRe
             boolean gauge =
                     metric.getType() == MetricDataType.LONG_GAUGE || metric.getType() == MetricDataType.DOUBLE_GAUGE;
             if (gauge && unit.equals("1")) {
-                named.add(new Named(metric, metric.getName() + "_ratio", unit));
+                named.add(new Renamed(metric, metric.getName() + "_ratio", unit));
             } else if (!unit.startsWith("{") && !UNITS.contains(unit)) {
-                named.add(new Named(metric, metric.getName(), "{" + unit + "}"));
+                named.add(new Renamed(metric, metric.getName(), "{" + unit + "}"));
             } else {
                 named.add(metric);
                 continue;
@@ -60,8 +60,8 @@ public record CollectorNames(MetricReader to, MetricSet set) implements MetricRe
         return named;
     }
 
-    /** The same under another name or with another unit. */
-    private record Named(MetricData metric, String name, String unit) implements MetricData {
+    /** A metric with a different name or unit. */
+    private record Renamed(MetricData metric, String name, String unit) implements MetricData {
         @Override
         public Resource getResource() {
             return metric.getResource();
@@ -100,31 +100,31 @@ public record CollectorNames(MetricReader to, MetricSet set) implements MetricRe
 
     @Override
     public AggregationTemporality getAggregationTemporality(InstrumentType type) {
-        return to.getAggregationTemporality(type);
+        return delegate.getAggregationTemporality(type);
     }
 
     @Override
     public Aggregation getDefaultAggregation(InstrumentType type) {
-        return to.getDefaultAggregation(type);
+        return delegate.getDefaultAggregation(type);
     }
 
     @Override
     public MemoryMode getMemoryMode() {
-        return to.getMemoryMode();
+        return delegate.getMemoryMode();
     }
 
     @Override
     public CompletableResultCode forceFlush() {
-        return to.forceFlush();
+        return delegate.forceFlush();
     }
 
     @Override
     public CompletableResultCode shutdown() {
-        return to.shutdown();
+        return delegate.shutdown();
     }
 
     @Override
     public void close() throws IOException {
-        to.close();
+        delegate.close();
     }
 }

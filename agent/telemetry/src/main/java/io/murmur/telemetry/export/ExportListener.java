@@ -2,60 +2,60 @@ package io.murmur.telemetry.export;
 
 import java.util.Locale;
 
-/** Hears what becomes of the signals that are sent to a receiver. Called by threads of the SDK. */
+/** Receives the outcome of each export. Called on the SDK's threads. */
 public interface ExportListener {
-    /** Nobody is told. */
+    /** Ignores all outcomes. */
     ExportListener NONE = new ExportListener() {
-        private static final Sending UNHEARD = new Sending() {
+        private static final Export IGNORED = new Export() {
             @Override
-            public void taken() {}
+            public void succeeded() {}
 
             @Override
-            public void failed(boolean answered, String why) {}
+            public void failed(boolean rejected, String reason) {}
         };
 
         @Override
         public void dropped(long total) {}
 
         @Override
-        public Sending begin(Kind kind, int count) {
-            return UNHEARD;
+        public Export start(Kind kind, int count) {
+            return IGNORED;
         }
     };
 
-    /** What goes to a receiver at a path of its own. */
+    /** A signal type. Each has its own OTLP path. */
     enum Kind {
         TRACES,
         METRICS,
         LOGS;
 
-        /** Behind the URL of the receiver. */
+        /** Returns the path relative to the receiver's base URL. */
         public String path() {
             return "/v1/" + name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** The spans and log records that the SDK had no room to keep until they could be sent, since it began. */
+    /** Reports how many spans and log records the SDK has dropped from full queues since it started. */
     void dropped(long total);
 
     /**
-     * The SDK begins to send some signals, in several attempts if it must.
+     * Called when an export starts. The export includes the SDK's retries.
      *
-     * @param count the signals that are lost if that fails; 0 for metrics, since later ones tell the same
+     * @param count how many signals are lost if it fails; 0 for metrics, which are cumulative
      */
-    Sending begin(Kind kind, int count);
+    Export start(Kind kind, int count);
 
-    /** What becomes of those signals: one of the two. */
-    interface Sending {
-        /** The receiver took them. */
-        void taken();
+    /** An export in progress. Exactly one of its methods is called. */
+    interface Export {
+        /** Called when the receiver has accepted the export. */
+        void succeeded();
 
         /**
-         * They did not arrive.
+         * Called when the export has failed.
          *
-         * @param answered whether the receiver was there and refused them
-         * @param why for operators, a few words
+         * @param rejected true if the receiver responded with an error, false if it did not respond
+         * @param reason a short human-readable cause
          */
-        void failed(boolean answered, String why);
+        void failed(boolean rejected, String reason);
     }
 }

@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Where signals are sent.
+ * The destination and interval of OTLP exports.
  *
- * @param endpoint the base URL of an OTLP receiver over HTTP, such as {@code http://localhost:4318}
- * @param headers sent with each request, for receivers that want credentials
- * @param interval between two exports of metrics
+ * @param endpoint the base URL of an OTLP/HTTP receiver, such as {@code http://localhost:4318}
+ * @param headers added to each request, for receivers that require credentials
+ * @param interval the time between metric exports
  */
 public record ExportSettings(String endpoint, Map<String, String> headers, Duration interval) {
     public ExportSettings {
         headers = Map.copyOf(headers);
-        while (endpoint.endsWith("/")) { // the paths of the signals are relative to it
+        while (endpoint.endsWith("/")) { // signal paths start with a slash
             endpoint = endpoint.substring(0, endpoint.length() - 1);
         }
     }

@@ -1,7 +1,7 @@
 package io.murmur.telemetry.export;
 
+import io.murmur.telemetry.export.ExportListener.Export;
 import io.murmur.telemetry.export.ExportListener.Kind;
-import io.murmur.telemetry.export.ExportListener.Sending;
 import io.opentelemetry.api.metrics.MeterProvider;
 import io.opentelemetry.exporter.internal.FailedExportException.HttpExportException;
 import io.opentelemetry.exporter.otlp.http.logs.OtlpHttpLogRecordExporter;
@@ -28,18 +28,18 @@ import java.util.Collection;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The exporters to an OTLP receiver over HTTP. A {@link ExportListener} hears whether the receiver takes the signals. */
-record Exporters(ExportSettings settings, ExportListener reception) {
-    private static final InternalTelemetryVersion SELF = InternalTelemetryVersion.LATEST;
+/** Creates OTLP/HTTP exporters that report each outcome to an {@link ExportListener}. */
+record Exporters(ExportSettings settings, ExportListener listener) {
+    private static final InternalTelemetryVersion SDK_METRICS_VERSION = InternalTelemetryVersion.LATEST;
 
     SpanExporter spans(MeterProvider meters) {
         SpanExporter spans = OtlpHttpSpanExporter.builder()
                 .setEndpoint(url(Kind.TRACES))
                 .setHeaders(settings::headers)
                 .setMeterProvider(meters)
-                .setInternalTelemetryVersion(SELF)
+                .setInternalTelemetryVersion(SDK_METRICS_VERSION)
                 .build();
-        return new Spans(spans, reception);
+        return new Spans(spans, listener);
     }
 
     MetricExporter metrics(Supplier<MeterProvider> meters) {
@@ -47,9 +47,9 @@ record Exporters(ExportSettings settings, ExportListener reception) {
                 .setEndpoint(url(Kind.METRICS))
                 .setHeaders(settings::headers)
                 .setMeterProvider(meters)
-                .setInternalTelemetryVersion(SELF)
+                .setInternalTelemetryVersion(SDK_METRICS_VERSION)
                 .build();
-        return new Metrics(metrics, reception);
+        return new Metrics(metrics, listener);
     }
 
     LogRecordExporter logs(MeterProvider meters) {
@@ -57,112 +57,112 @@ record Exporters(ExportSettings settings, ExportListener reception) {
                 .setEndpoint(url(Kind.LOGS))
                 .setHeaders(settings::headers)
                 .setMeterProvider(meters)
-                .setInternalTelemetryVersion(SELF)
+                .setInternalTelemetryVersion(SDK_METRICS_VERSION)
                 .build();
-        return new Logs(logs, reception);
+        return new Logs(logs, listener);
     }
 
     private String url(Kind kind) {
         return settings.endpoint() + kind.path();
     }
 
-    private static CompletableResultCode watched(Sending sending, CompletableResultCode result) {
+    private static CompletableResultCode reportOutcome(Export export, CompletableResultCode result) {
         return result.whenComplete(() -> {
             Throwable failure = result.getFailureThrowable();
             if (result.isSuccess()) {
-                sending.taken();
-            } else if (failure instanceof HttpExportException refusal && refusal.getResponse() != null) {
-                sending.failed(true, "it answers " + refusal.getResponse().getStatusCode());
+                export.succeeded();
+            } else if (failure instanceof HttpExportException rejection && rejection.getResponse() != null) {
+                export.failed(true, "HTTP status " + rejection.getResponse().getStatusCode());
             } else {
-                sending.failed(false, why(failure));
+                export.failed(false, describe(failure));
             }
         });
     }
 
-    private static String why(@Nullable Throwable failure) {
+    private static String describe(@Nullable Throwable failure) {
         Throwable last = null;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             switch (cause) {
                 case HttpTimeoutException _ -> {
-                    return "no answer comes in time";
+                    return "request timed out";
                 }
                 case UnresolvedAddressException _, UnknownHostException _ -> {
-                    return "there is no address for that name";
+                    return "unknown host";
                 }
                 default -> last = cause;
             }
         }
         return switch (last) {
-            case null -> "the sending was given up";
-            case ConnectException _, ClosedChannelException _ -> "nothing listens there";
+            case null -> "export aborted";
+            case ConnectException _, ClosedChannelException _ -> "connection failed";
             default -> last.getMessage() == null ? last.getClass().getSimpleName() : last.getMessage();
         };
     }
 
-    private record Spans(SpanExporter to, ExportListener reception) implements SpanExporter {
+    private record Spans(SpanExporter delegate, ExportListener listener) implements SpanExporter {
         @Override
         public CompletableResultCode export(Collection<SpanData> spans) {
-            return watched(reception.begin(Kind.TRACES, spans.size()), to.export(spans));
+            return reportOutcome(listener.start(Kind.TRACES, spans.size()), delegate.export(spans));
         }
 
         @Override
         public CompletableResultCode flush() {
-            return to.flush();
+            return delegate.flush();
         }
 
         @Override
         public CompletableResultCode shutdown() {
-            return to.shutdown();
+            return delegate.shutdown();
         }
     }
 
-    private record Logs(LogRecordExporter to, ExportListener reception) implements LogRecordExporter {
+    private record Logs(LogRecordExporter delegate, ExportListener listener) implements LogRecordExporter {
         @Override
         public CompletableResultCode export(Collection<LogRecordData> logs) {
-            return watched(reception.begin(Kind.LOGS, logs.size()), to.export(logs));
+            return reportOutcome(listener.start(Kind.LOGS, logs.size()), delegate.export(logs));
         }
 
         @Override
         public CompletableResultCode flush() {
-            return to.flush();
+            return delegate.flush();
         }
 
         @Override
         public CompletableResultCode shutdown() {
-            return to.shutdown();
+            return delegate.shutdown();
         }
     }
 
-    private record Metrics(MetricExporter to, ExportListener reception) implements MetricExporter {
+    private record Metrics(MetricExporter delegate, ExportListener listener) implements MetricExporter {
         @Override
         public CompletableResultCode export(Collection<MetricData> metrics) {
-            reception.dropped(SdkMetrics.dropped(metrics));
-            return watched(reception.begin(Kind.METRICS, 0), to.export(metrics));
+            listener.dropped(SdkMetrics.dropped(metrics));
+            return reportOutcome(listener.start(Kind.METRICS, 0), delegate.export(metrics));
         }
 
         @Override
         public CompletableResultCode flush() {
-            return to.flush();
+            return delegate.flush();
         }
 
         @Override
         public CompletableResultCode shutdown() {
-            return to.shutdown();
+            return delegate.shutdown();
         }
 
         @Override
         public AggregationTemporality getAggregationTemporality(InstrumentType type) {
-            return to.getAggregationTemporality(type);
+            return delegate.getAggregationTemporality(type);
         }
 
         @Override
         public Aggregation getDefaultAggregation(InstrumentType type) {
-            return to.getDefaultAggregation(type);
+            return delegate.getDefaultAggregation(type);
         }
 
         @Override
         public MemoryMode getMemoryMode() {
-            return to.getMemoryMode();
+            return delegate.getMemoryMode();
         }
     }
 }

@@ -9,19 +9,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * Attributes of a resource as operators write them, {@code key=value,key=value} with values percent-encoded: in the variable
- * {@code OTEL_RESOURCE_ATTRIBUTES}, and in a file of OpenTelemetry's declarative configuration.
+ * Parses resource attributes of the form {@code key=value,key=value}, with percent-encoded values. Both
+ * {@code OTEL_RESOURCE_ATTRIBUTES} and declarative configuration files use it.
  */
 public final class ListedAttributes {
     private static final Logger LOG = System.getLogger(ListedAttributes.class.getName());
     private static final String VARIABLE = "OTEL_RESOURCE_ATTRIBUTES";
 
-    /** What this process was given. */
-    static final Attributes OF_PROCESS = of(System.getenv());
+    /** The attributes from this process's environment. */
+    static final Attributes FROM_ENVIRONMENT = of(System.getenv());
 
     private ListedAttributes() {}
 
-    /** Those of an environment, where {@code OTEL_SERVICE_NAME} wins; a list that is wrong is left out as a whole. */
+    /** Reads an environment. {@code OTEL_SERVICE_NAME} takes precedence, and a malformed list is ignored entirely. */
     static Attributes of(Map<String, String> environment) {
         AttributesBuilder all = Attributes.builder();
         try {
@@ -36,9 +36,9 @@ public final class ListedAttributes {
     }
 
     /**
-     * Reads a list.
+     * Parses a list.
      *
-     * @throws IllegalArgumentException if the text is no such list
+     * @throws IllegalArgumentException if the list is malformed
      */
     public static Attributes parse(String text) {
         AttributesBuilder all = Attributes.builder();
@@ -46,7 +46,7 @@ public final class ListedAttributes {
             int equals = pair.indexOf('=');
             String key = equals < 0 ? "" : pair.substring(0, equals).strip();
             if (!key.isEmpty()) {
-                // a plus is no space here, as it is in forms
+                // URLDecoder would decode a plus as a space
                 String value = pair.substring(equals + 1).strip().replace("+", "%2B");
                 all.put(key, URLDecoder.decode(value, StandardCharsets.UTF_8));
             } else if (!pair.isBlank()) {

@@ -32,82 +32,60 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The OpenTelemetry SDK of a real agent. It sends signals over OTLP and HTTP, in batches, with threads of its own.
- * Queues are bounded. If a receiver is slow or gone, signals that do not fit are dropped and counted, and the agent
- * goes on. An agent without a receiver has a pipeline that does nothing.
+ * An OpenTelemetry SDK that exports batches over OTLP/HTTP on its own threads. Its queues are bounded: if the receiver
+ * is slow or down, excess signals are dropped and counted, and the agent never blocks.
  */
 public final class Pipeline implements AutoCloseable {
-    /** Series that one instrument may have: what is beyond is told as one more, as OpenTelemetry has it. */
+    /** The cardinality limit of an instrument. The SDK aggregates further series into one overflow series. */
     static final int SERIES_MAX = 128;
 
-    /** For a receiver that may be there. */
-    public static final Duration PATIENCE = Duration.ofSeconds(1);
+    /** How long {@link #close()} waits for the final export. */
+    public static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final InternalTelemetryVersion SELF = InternalTelemetryVersion.LATEST;
+    private static final InternalTelemetryVersion SDK_METRICS_VERSION = InternalTelemetryVersion.LATEST;
 
-    private final OpenTelemetry openTelemetry;
-    private final Optional<OpenTelemetrySdk> sdk;
-    private final EmptyHistograms blanks;
+    private final OpenTelemetrySdk sdk;
+    private final EmptyHistograms emptyHistograms;
 
-    private Pipeline(Optional<OpenTelemetrySdk> sdk, EmptyHistograms blanks) {
+    private Pipeline(OpenTelemetrySdk sdk, EmptyHistograms emptyHistograms) {
         this.sdk = sdk;
-        this.blanks = blanks;
-        this.openTelemetry = sdk.<OpenTelemetry>map(open -> open).orElse(OpenTelemetry.noop());
-    }
-
-    /** Returns the pipeline of an agent that reports nothing. */
-    public static Pipeline none() {
-        return new Pipeline(Optional.empty(), new EmptyHistograms());
-    }
-
-    /** Returns the pipeline of an agent that sends its signals to an OTLP receiver. */
-    public static Pipeline otlp(ExportSettings settings, AgentResource agent) {
-        return of(settings, agent, List.of());
+        this.emptyHistograms = emptyHistograms;
     }
 
     /**
-     * Returns the pipeline of an agent that sends its signals to an OTLP receiver, offers its metrics to be read, or
-     * both.
+     * Creates a pipeline that exports to an OTLP receiver, to metric readers, or to both.
      *
      * @param settings null if there is no receiver
-     */
-    public static Pipeline of(@Nullable ExportSettings settings, AgentResource agent, List<MetricReader> readers) {
-        return of(settings, agent, readers, MetricSet.ALL, ExportListener.NONE);
-    }
-
-    /**
-     * Makes the pipeline of an agent that tells a set of metrics.
-     *
-     * @param set cuts what the SDK tells of itself; the agent's own are cut where they are made
-     * @param reception hears whether the receiver takes what it is sent
+     * @param set filters the SDK's internal metrics; the agent's own are filtered where they are recorded
+     * @param listener receives the outcome of each export
      */
     public static Pipeline of(
             @Nullable ExportSettings settings,
             AgentResource agent,
             List<MetricReader> readers,
             MetricSet set,
-            ExportListener reception) {
-        EmptyHistograms blanks = new EmptyHistograms();
-        Optional<Exporters> exporters = Optional.ofNullable(settings).map(given -> new Exporters(given, reception));
+            ExportListener listener) {
+        EmptyHistograms emptyHistograms = new EmptyHistograms();
+        Optional<Exporters> exporters = Optional.ofNullable(settings).map(given -> new Exporters(given, listener));
         OpenTelemetrySdk sdk = of(
                 exporters,
                 agent,
                 readers,
                 set,
-                blanks,
-                meters -> exporters.map(ways -> batches(ways.spans(meters), meters)));
-        return new Pipeline(Optional.of(sdk), blanks);
+                emptyHistograms,
+                meters -> exporters.map(otlp -> batches(otlp.spans(meters), meters)));
+        return new Pipeline(sdk, emptyHistograms);
     }
 
-    /** The pipeline that somebody else has put together, with {@link DerivedIds}; closed with this one. */
+    /** Wraps an SDK that uses {@link DerivedIds}. Closing the pipeline shuts the SDK down. */
     public static Pipeline of(OpenTelemetrySdk sdk) {
-        return new Pipeline(Optional.of(sdk), new EmptyHistograms());
+        return new Pipeline(sdk, new EmptyHistograms());
     }
 
     /**
-     * As {@link #otlp(ExportSettings, AgentResource)}, for a host that has its own way with spans.
+     * Creates an OTLP pipeline for a host with its own span processor.
      *
-     * @param metrics what is told beside the SDK's own
+     * @param metrics exported in addition to the SDK's instruments
      */
     public static Pipeline otlp(
             ExportSettings settings, AgentResource agent, SpanProcessor spans, MetricProducer metrics) {
@@ -120,11 +98,11 @@ public final class Pipeline implements AutoCloseable {
             AgentResource agent,
             List<MetricReader> readers,
             MetricSet set,
-            MetricProducer beside,
+            MetricProducer producer,
             Function<MeterProvider, Optional<SpanProcessor>> spans) {
         Resource resource = agent.resource();
         AtomicReference<MeterProvider> known = new AtomicReference<>(MeterProvider.noop());
-        SdkMeterProvider meters = metrics(exporters, resource, readers, set, beside, known);
+        SdkMeterProvider meters = metrics(exporters, resource, readers, set, producer, known);
         known.set(meters);
         return OpenTelemetrySdk.builder()
                 .setMeterProvider(meters)
@@ -134,56 +112,55 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * The pipeline of a host that tells nobody, and looks at its own spans and metrics.
+     * Creates a pipeline that exports nothing, for a host that reads its own spans and metrics.
      *
-     * @param metrics what is read beside the SDK's own
+     * @param metrics collected in addition to the SDK's instruments
      */
     public static Pipeline own(AgentResource agent, SpanProcessor spans, MetricProducer metrics, MetricReader reader) {
         return of(of(Optional.empty(), agent, List.of(reader), MetricSet.ALL, metrics, _ -> Optional.of(spans)));
     }
 
-    /** What {@code Telemetry} is given. */
     public OpenTelemetry openTelemetry() {
-        return openTelemetry;
+        return sdk;
     }
 
-    /** What tells histograms before they have a value. */
-    public EmptyHistograms blanks() {
-        return blanks;
+    /** Returns the producer of histogram series that have no measurement yet. */
+    public EmptyHistograms emptyHistograms() {
+        return emptyHistograms;
     }
 
-    /** Exports what has gathered, and waits for it, for ten seconds at most. */
+    /** Exports pending signals, waiting at most ten seconds. */
     public void flush() {
-        sdk.ifPresent(open -> CompletableResultCode.ofAll(List.of(
-                        open.getSdkTracerProvider().forceFlush(),
-                        open.getSdkMeterProvider().forceFlush(),
-                        open.getSdkLoggerProvider().forceFlush()))
-                .join(10, TimeUnit.SECONDS));
+        CompletableResultCode.ofAll(List.of(
+                        sdk.getSdkTracerProvider().forceFlush(),
+                        sdk.getSdkMeterProvider().forceFlush(),
+                        sdk.getSdkLoggerProvider().forceFlush()))
+                .join(10, TimeUnit.SECONDS);
     }
 
-    /** Exports what is left, for a second at most. */
+    /** Shuts down, waiting at most a second for the final export. */
     @Override
     public void close() {
-        close(PATIENCE);
+        close(CLOSE_TIMEOUT);
     }
 
-    /** Exports what is left, as long as the patience lasts: none helps where the receiver is known to be away. */
-    public void close(Duration patience) {
-        sdk.ifPresent(open -> {
-            // the SDK itself waits for its last metrics, for many seconds
-            Thread end = Thread.ofPlatform()
-                    .daemon()
-                    .name("murmur-telemetry-end")
-                    .start(() -> open.shutdown().join(10, TimeUnit.SECONDS));
-            try {
-                end.join(patience);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        });
+    /**
+     * Shuts down, waiting at most {@code timeout} for the final export. Pass zero if the receiver is known to be down.
+     */
+    public void close(Duration timeout) {
+        // The SDK's shutdown blocks for many seconds on its final metrics export.
+        Thread shutdown = Thread.ofPlatform()
+                .daemon()
+                .name("murmur-telemetry-end")
+                .start(() -> sdk.shutdown().join(10, TimeUnit.SECONDS));
+        try {
+            shutdown.join(timeout);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
-    /** The way of spans to an OTLP receiver, of which nothing is told. */
+    /** Creates an OTLP span exporter that reports neither outcomes nor metrics of its own. */
     public static SpanExporter spanExporter(ExportSettings settings) {
         return new Exporters(settings, ExportListener.NONE).spans(MeterProvider.noop());
     }
@@ -191,7 +168,7 @@ public final class Pipeline implements AutoCloseable {
     private static SpanProcessor batches(SpanExporter spans, MeterProvider meters) {
         return BatchSpanProcessor.builder(spans)
                 .setMeterProvider(meters)
-                .setInternalTelemetryVersion(SELF)
+                .setInternalTelemetryVersion(SDK_METRICS_VERSION)
                 .build();
     }
 
@@ -200,7 +177,7 @@ public final class Pipeline implements AutoCloseable {
                 .setResource(resource)
                 .setIdGenerator(new DerivedIds())
                 .setMeterProvider(() -> meters)
-                // the policy has decided before a span starts
+                // SpanPolicy samples before a span starts
                 .setSampler(Sampler.alwaysOn());
         spans.ifPresent(builder::addSpanProcessor);
         return builder.build();
@@ -211,19 +188,19 @@ public final class Pipeline implements AutoCloseable {
             Resource resource,
             List<MetricReader> readers,
             MetricSet set,
-            MetricProducer beside,
+            MetricProducer producer,
             AtomicReference<MeterProvider> meters) {
         SdkMeterProviderBuilder builder =
-                SdkMeterProvider.builder().setResource(resource).registerMetricProducer(beside);
+                SdkMeterProvider.builder().setResource(resource).registerMetricProducer(producer);
         readers.forEach(reader -> builder.registerMetricReader(reader, instrument -> SERIES_MAX));
-        exporters.ifPresent(ways -> builder.registerMetricReader(
-                PeriodicMetricReader.builder(ways.metrics(meters::get))
-                        .setInterval(ways.settings().interval())
-                        .setInternalTelemetryVersion(SELF)
+        exporters.ifPresent(otlp -> builder.registerMetricReader(
+                PeriodicMetricReader.builder(otlp.metrics(meters::get))
+                        .setInterval(otlp.settings().interval())
+                        .setInternalTelemetryVersion(SDK_METRICS_VERSION)
                         .build(),
                 instrument -> SERIES_MAX));
         if (set == MetricSet.BASIC) {
-            SdkMetrics.cut(builder);
+            SdkMetrics.restrictToBasic(builder);
         }
         return builder.build();
     }
@@ -231,9 +208,9 @@ public final class Pipeline implements AutoCloseable {
     private static SdkLoggerProvider logs(Optional<Exporters> exporters, Resource resource, MeterProvider meters) {
         SdkLoggerProviderBuilder builder =
                 SdkLoggerProvider.builder().setResource(resource).setMeterProvider(() -> meters);
-        exporters.ifPresent(ways -> builder.addLogRecordProcessor(BatchLogRecordProcessor.builder(ways.logs(meters))
+        exporters.ifPresent(otlp -> builder.addLogRecordProcessor(BatchLogRecordProcessor.builder(otlp.logs(meters))
                 .setMeterProvider(meters)
-                .setInternalTelemetryVersion(SELF)
+                .setInternalTelemetryVersion(SDK_METRICS_VERSION)
                 .build()));
         return builder.build();
     }

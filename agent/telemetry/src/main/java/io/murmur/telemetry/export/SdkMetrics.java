@@ -11,17 +11,17 @@ import io.opentelemetry.sdk.metrics.data.MetricData;
 import java.util.Collection;
 import java.util.Set;
 
-/** The metrics of the SDK about itself. */
+/** Filters and reads the SDK's internal metrics. */
 final class SdkMetrics {
-    /** How many spans and log records the SDK handed on to be sent, and how many it dropped since there was no room. */
+    /** The counters of spans and log records that were passed to an exporter, or dropped from a full queue. */
     private static final Set<String> PROCESSED = Set.of(
             MurmurMetrics.OTEL_SDK_PROCESSOR_SPAN_PROCESSED.name(),
             MurmurMetrics.OTEL_SDK_PROCESSOR_LOG_PROCESSED.name());
 
     private SdkMetrics() {}
 
-    /** Leaves what was handed on and what was dropped, and nothing else. */
-    static void cut(SdkMeterProviderBuilder meters) {
+    /** Drops all internal metrics except the processed counters, which keep only their error type. */
+    static void restrictToBasic(SdkMeterProviderBuilder meters) {
         meters.registerView(
                 InstrumentSelector.builder().setName("otel.*").build(),
                 View.builder().setAggregation(Aggregation.drop()).build());
@@ -32,7 +32,7 @@ final class SdkMetrics {
                         .build()));
     }
 
-    /** The spans and log records that were dropped. */
+    /** Returns how many spans and log records were dropped. */
     static long dropped(Collection<MetricData> metrics) {
         return metrics.stream()
                 .filter(metric -> PROCESSED.contains(metric.getName()))

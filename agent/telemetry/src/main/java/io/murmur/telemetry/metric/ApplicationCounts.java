@@ -6,11 +6,11 @@ import io.murmur.schema.MurmurAttributes.ServiceHealth;
 import java.util.Map;
 
 /**
- * What an agent does for applications. A map is empty if the agent does not use that part, and then it costs no series.
+ * Counts for the features that serve applications. An unused feature has an empty map, and exports no series.
  *
- * @param services the services beside the agent
- * @param handlerRuns the commands of handlers since the start
- * @param dnsAnswers the answers of DNS since the start
+ * @param services the local services, by health
+ * @param handlerRuns handler runs since startup
+ * @param dnsAnswers DNS responses since startup
  */
 public record ApplicationCounts(
         Map<ServiceHealth, Long> services, Map<HandlerOutcome, Long> handlerRuns, Map<DnsOutcome, Long> dnsAnswers) {

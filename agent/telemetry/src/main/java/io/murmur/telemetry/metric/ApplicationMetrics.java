@@ -12,7 +12,7 @@ import io.opentelemetry.api.metrics.ObservableLongGauge;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.function.Supplier;
 
-/** Tells the health of an agent's services, and counts its handlers' commands and its answers of DNS. */
+/** Reports service health, handler runs and DNS responses. */
 public final class ApplicationMetrics implements AutoCloseable {
     public static final int SERIES =
             ServiceHealth.values().length + HandlerOutcome.values().length + DnsOutcome.values().length;
@@ -23,34 +23,34 @@ public final class ApplicationMetrics implements AutoCloseable {
     private volatile Supplier<ApplicationCounts> counts = () -> ApplicationCounts.NONE;
 
     public ApplicationMetrics(Meter meter) {
-        services = MurmurMetrics.serviceInstances(meter).buildWithCallback(this::tellServices);
-        handlerRuns = MurmurMetrics.handlerRuns(meter).buildWithCallback(this::tellHandlerRuns);
-        dnsAnswers = MurmurMetrics.dnsAnswers(meter).buildWithCallback(this::tellDnsAnswers);
+        services = MurmurMetrics.serviceInstances(meter).buildWithCallback(this::observeServices);
+        handlerRuns = MurmurMetrics.handlerRuns(meter).buildWithCallback(this::observeHandlerRuns);
+        dnsAnswers = MurmurMetrics.dnsAnswers(meter).buildWithCallback(this::observeDnsAnswers);
     }
 
-    public void follows(Supplier<ApplicationCounts> now) {
-        counts = now;
+    public void setSource(Supplier<ApplicationCounts> source) {
+        counts = source;
     }
 
-    private void tellServices(ObservableLongMeasurement to) {
+    private void observeServices(ObservableLongMeasurement measurement) {
         counts.get()
                 .services()
                 .forEach((health, count) ->
-                        to.record(count, Attributes.of(MurmurAttributes.SERVICE_HEALTH, health.value())));
+                        measurement.record(count, Attributes.of(MurmurAttributes.SERVICE_HEALTH, health.value())));
     }
 
-    private void tellHandlerRuns(ObservableLongMeasurement to) {
+    private void observeHandlerRuns(ObservableLongMeasurement measurement) {
         counts.get()
                 .handlerRuns()
                 .forEach((outcome, count) ->
-                        to.record(count, Attributes.of(MurmurAttributes.HANDLER_OUTCOME, outcome.value())));
+                        measurement.record(count, Attributes.of(MurmurAttributes.HANDLER_OUTCOME, outcome.value())));
     }
 
-    private void tellDnsAnswers(ObservableLongMeasurement to) {
+    private void observeDnsAnswers(ObservableLongMeasurement measurement) {
         counts.get()
                 .dnsAnswers()
                 .forEach((outcome, count) ->
-                        to.record(count, Attributes.of(MurmurAttributes.DNS_OUTCOME, outcome.value())));
+                        measurement.record(count, Attributes.of(MurmurAttributes.DNS_OUTCOME, outcome.value())));
     }
 
     @Override

@@ -5,37 +5,37 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * Histograms in plain arrays. A value costs a few additions, and no allocation. One thread records. Any thread may
- * read, and soon sees each number whole.
+ * Allocation-free histograms in plain arrays, with a single writer. Any thread may read: values may be slightly stale,
+ * but are never torn.
  */
 public final class Buckets implements Histograms {
     private static final VarHandle COUNT = MethodHandles.arrayElementVarHandle(long[].class);
     private static final VarHandle NUMBER = MethodHandles.arrayElementVarHandle(double[].class);
-    /** A cache line before the first cell and one behind the last, so that neighbours in memory do not slow it. */
-    private static final int MARGIN = 8;
-    /** Sum, least and greatest value of a series. */
+    /** One cache line of padding at each end of an array, to prevent false sharing. */
+    private static final int PADDING = 8;
+    /** Each series has a sum, a minimum and a maximum. */
     private static final int NUMBERS = 3;
 
-    private static final int LEAST = 1;
-    private static final int GREATEST = 2;
+    private static final int MIN = 1;
+    private static final int MAX = 2;
 
     private final double[][] bounds = Measure.ALL.stream()
             .map(measure ->
                     measure.bounds().stream().mapToDouble(Double::doubleValue).toArray())
             .toArray(double[][]::new);
-    /** The buckets of all series of a measure, one series after another. */
+    /** For each measure, the bucket counts of its series, laid out consecutively. */
     private final long[][] counts = Measure.ALL.stream()
             .map(measure -> new long
-                    [MARGIN + measure.series().size() * (measure.bounds().size() + 1) + MARGIN])
+                    [PADDING + measure.series().size() * (measure.bounds().size() + 1) + PADDING])
             .toArray(long[][]::new);
 
     private final double[][] numbers =
             Measure.ALL.stream().map(Buckets::numbers).toArray(double[][]::new);
 
     private static double[] numbers(Measure measure) {
-        double[] numbers = new double[MARGIN + measure.series().size() * NUMBERS + MARGIN];
+        double[] numbers = new double[PADDING + measure.series().size() * NUMBERS + PADDING];
         for (int series = 0; series < measure.series().size(); series++) {
-            numbers[MARGIN + series * NUMBERS + LEAST] = Double.POSITIVE_INFINITY;
+            numbers[PADDING + series * NUMBERS + MIN] = Double.POSITIVE_INFINITY;
         }
         return numbers;
     }
@@ -49,8 +49,8 @@ public final class Buckets implements Histograms {
             bucket++;
         }
         long[] cells = counts[number];
-        int at = MARGIN + series * (upper.length + 1) + bucket;
-        sum(numbers[number], MARGIN + series * NUMBERS, value);
+        int at = PADDING + series * (upper.length + 1) + bucket;
+        sum(numbers[number], PADDING + series * NUMBERS, value);
         COUNT.setOpaque(cells, at, cells[at] + 1);
     }
 
@@ -58,36 +58,36 @@ public final class Buckets implements Histograms {
         if (value > 0) {
             NUMBER.setOpaque(cells, at, cells[at] + value);
         }
-        if (value < cells[at + LEAST]) {
-            NUMBER.setOpaque(cells, at + LEAST, value);
+        if (value < cells[at + MIN]) {
+            NUMBER.setOpaque(cells, at + MIN, value);
         }
-        if (value > cells[at + GREATEST]) {
-            NUMBER.setOpaque(cells, at + GREATEST, value);
+        if (value > cells[at + MAX]) {
+            NUMBER.setOpaque(cells, at + MAX, value);
         }
     }
 
-    /** Returns how many values of a series fell into a bucket. */
+    /** Returns the number of measurements in a bucket. */
     long count(Measure measure, int series, int bucket) {
-        int at = MARGIN + series * (measure.bounds().size() + 1) + bucket;
+        int at = PADDING + series * (measure.bounds().size() + 1) + bucket;
         return (long) COUNT.getOpaque(counts[measure.number()], at);
     }
 
-    /** Returns the sum of the values of a series, which are not below 0. */
+    /** Returns the sum of a series. Negative measurements are excluded. */
     double sum(Measure measure, int series) {
         return number(measure, series, 0);
     }
 
-    /** Returns the least value of a series, or infinity if there is none. */
-    double least(Measure measure, int series) {
-        return number(measure, series, LEAST);
+    /** Returns the minimum of a series, or infinity if it is empty. */
+    double min(Measure measure, int series) {
+        return number(measure, series, MIN);
     }
 
-    /** Returns the greatest value of a series, or 0 if there is none. */
-    double greatest(Measure measure, int series) {
-        return number(measure, series, GREATEST);
+    /** Returns the maximum of a series, or 0 if it is empty. */
+    double max(Measure measure, int series) {
+        return number(measure, series, MAX);
     }
 
     private double number(Measure measure, int series, int which) {
-        return (double) NUMBER.getOpaque(numbers[measure.number()], MARGIN + series * NUMBERS + which);
+        return (double) NUMBER.getOpaque(numbers[measure.number()], PADDING + series * NUMBERS + which);
     }
 }

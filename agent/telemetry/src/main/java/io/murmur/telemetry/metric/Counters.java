@@ -9,38 +9,38 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The counters of OpenTelemetry over some tallies. A collection reads their sums, and they cost nothing before. Each
- * counter is reported from the start, at 0. If a series began with its first count, a rate over it would miss that
- * count. Those of decisions start when an agent learns of voters, since most swarms have none.
+ * Exposes tallies as asynchronous counters, which are summed only at collection. Every series is exported from the
+ * start at 0, because a rate would miss the first increment of a series that starts with it. Voting counters appear
+ * only once an agent knows a voter set, since most swarms have none.
  */
 public final class Counters implements AutoCloseable {
     private final List<Tally> tallies;
     private final List<ObservableLongCounter> counters = new ArrayList<>();
 
     /**
-     * Registers every counter of a set.
+     * Registers every counter in the set.
      *
-     * @param tallies those of all threads
+     * @param tallies one for each thread
      */
     public Counters(Meter meter, MetricSet set, List<Tally> tallies) {
         this.tallies = List.copyOf(tallies);
         for (Cells.Family family : Cells.FAMILIES) {
-            Map<Attributes, List<Integer>> told = set.told(family.metric(), family.series());
-            if (!told.isEmpty()) {
+            Map<Attributes, List<Integer>> exported = set.group(family.metric(), family.series());
+            if (!exported.isEmpty()) {
                 counters.add(meter.counterBuilder(family.metric().name())
                         .setUnit(family.metric().unit())
                         .setDescription(family.metric().brief())
-                        .buildWithCallback(measurement -> observe(family, told, measurement)));
+                        .buildWithCallback(measurement -> observe(family, exported, measurement)));
             }
         }
     }
 
     private void observe(
-            Cells.Family family, Map<Attributes, List<Integer>> told, ObservableLongMeasurement measurement) {
-        if (family.isOfDecisions() && tallies.stream().noneMatch(Tally::knowsVoters)) {
+            Cells.Family family, Map<Attributes, List<Integer>> exported, ObservableLongMeasurement measurement) {
+        if (family.needsVoters() && tallies.stream().noneMatch(Tally::knowsVoters)) {
             return;
         }
-        told.forEach((series, cells) -> {
+        exported.forEach((series, cells) -> {
             long sum = 0;
             for (int cell : cells) {
                 for (Tally tally : tallies) {
@@ -51,7 +51,7 @@ public final class Counters implements AutoCloseable {
         });
     }
 
-    /** Stops telling. */
+    /** Unregisters the counters. */
     @Override
     public void close() {
         counters.forEach(ObservableLongCounter::close);

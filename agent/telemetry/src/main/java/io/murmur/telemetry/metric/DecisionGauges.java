@@ -15,12 +15,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gauges of the questions and voters that one agent knows. They are read at each collection, and report nothing as long as the
- * agent knows of no voters.
- */
+/** Gauges of an agent's open questions and voters. They report nothing until the agent knows a voter set. */
 public final class DecisionGauges implements AutoCloseable {
-    /** One for each state of a question, one for the voters, and one for whether the agent is one. */
+    /** One for each question state, one for the number of voters, and one for whether this agent votes. */
     public static final int SERIES = Series.QUESTIONS.size() + 2;
 
     private final ObservableLongMeasurement questions;
@@ -33,10 +30,10 @@ public final class DecisionGauges implements AutoCloseable {
         questions = MurmurMetrics.questionOpen(meter).buildObserver();
         voters = MurmurMetrics.epochVoters(meter).buildObserver();
         voter = MurmurMetrics.agentVoter(meter).buildObserver();
-        callback = meter.batchCallback(this::tell, questions, voters, voter);
+        callback = meter.batchCallback(this::observe, questions, voters, voter);
     }
 
-    public void decides(Supplier<DecisionView> now) {
+    public void setSource(Supplier<DecisionView> now) {
         decisions = now;
     }
 
@@ -45,7 +42,7 @@ public final class DecisionGauges implements AutoCloseable {
         callback.close();
     }
 
-    private void tell() {
+    private void observe() {
         Supplier<DecisionView> known = decisions;
         DecisionView now = known == null ? DecisionView.NONE : known.get();
         SignedEpoch founding = now.founding();
@@ -57,7 +54,7 @@ public final class DecisionGauges implements AutoCloseable {
         }
     }
 
-    @SuppressWarnings("EnumOrdinal") // series are in the order of the constants
+    @SuppressWarnings("EnumOrdinal") // series are in enum order
     private void questions(DecisionView now, VoterSet voters) {
         long nowMillis = System.currentTimeMillis();
         Map<QuestionState, Long> counts = new EnumMap<>(QuestionState.class);

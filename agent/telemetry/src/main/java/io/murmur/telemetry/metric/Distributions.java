@@ -8,11 +8,11 @@ import io.murmur.telemetry.vocabulary.Series;
 import io.opentelemetry.context.Context;
 
 /**
- * Measures events: how long exchanges, probes, elections and decisions took, and after which time and over how many agents entries
- * arrived.
+ * Records histograms: the duration of exchanges, probes, elections and decisions, and the propagation delay and hop
+ * count of entries.
  */
 public final class Distributions {
-    /** Exchanges, probes and elections by their attributes; delays, hops and decisions have none. */
+    /** Exchanges, probes and elections have attributes. Delays, hops and decisions have one series each. */
     public static final int SERIES = Series.AGREEMENTS.size() + Series.PROBES.size() + Series.LEVELS.size() + 3;
 
     private static final double NANOS = 1e-9;
@@ -23,8 +23,8 @@ public final class Distributions {
         this.histograms = histograms;
     }
 
-    /** Within {@code context}, so that a recorded span becomes the exemplar of its value. */
-    @SuppressWarnings("EnumOrdinal") // series are in the order of the constants
+    /** Records in {@code context}, so that a sampled span can become an exemplar. */
+    @SuppressWarnings("EnumOrdinal") // series are in enum order
     public void record(Event event, Context context) {
         switch (event) {
             case Event.ExchangeEnded e ->

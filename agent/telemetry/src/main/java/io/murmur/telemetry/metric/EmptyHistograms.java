@@ -16,56 +16,56 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Reports histograms that have no value yet. OpenTelemetry begins a series with its first value, so a rate over the
- * series would miss that value.
+ * Exports histogram series that have no measurement yet. The SDK creates a series at its first measurement, which a
+ * rate would otherwise miss.
  */
 public final class EmptyHistograms implements MetricProducer {
     private final Clock clock = Clock.getDefault();
     private final long startNanos = clock.now();
-    private final List<Blank> all = new CopyOnWriteArrayList<>();
+    private final List<Placeholder> all = new CopyOnWriteArrayList<>();
 
-    /** A series that is told with no values until it is filled. For any thread. */
-    public static final class Blank {
+    /** A series that is exported as empty until it is retired. Thread-safe. */
+    public static final class Placeholder {
         private final Signal.Metric metric;
         private final Attributes series;
         private final List<Double> bounds;
-        private volatile boolean filled;
+        private volatile boolean retired;
 
-        private Blank(Signal.Metric metric, Attributes series, List<Double> bounds) {
+        private Placeholder(Signal.Metric metric, Attributes series, List<Double> bounds) {
             this.metric = metric;
             this.series = series;
             this.bounds = bounds;
         }
 
-        /** The instrument tells the series from now on. */
-        public void fill() {
-            if (!filled) {
-                filled = true;
+        /** Stops exporting the empty series, because the instrument exports it from now on. */
+        public void retire() {
+            if (!retired) {
+                retired = true;
             }
         }
     }
 
-    public Blank expect(Signal.Metric metric, Attributes series, List<Double> bounds) {
-        Blank blank = new Blank(metric, series, bounds);
-        all.add(blank);
-        return blank;
+    public Placeholder register(Signal.Metric metric, Attributes series, List<Double> bounds) {
+        Placeholder placeholder = new Placeholder(metric, series, bounds);
+        all.add(placeholder);
+        return placeholder;
     }
 
     @Override
     public Collection<MetricData> produce(Resource resource) {
-        List<MetricData> blank = new ArrayList<>();
-        for (Blank each : all) {
-            if (!each.filled) {
+        List<MetricData> metrics = new ArrayList<>();
+        for (Placeholder each : all) {
+            if (!each.retired) {
                 HistogramData data = HistogramData.create(AggregationTemporality.CUMULATIVE, List.of(point(each)));
-                blank.add(new HistogramMetric(resource, each.metric, data));
+                metrics.add(new HistogramMetric(resource, each.metric, data));
             }
         }
-        return blank;
+        return metrics;
     }
 
-    private HistogramPointData point(Blank blank) {
-        List<Long> counts = Collections.nCopies(blank.bounds.size() + 1, 0L);
+    private HistogramPointData point(Placeholder placeholder) {
+        List<Long> counts = Collections.nCopies(placeholder.bounds.size() + 1, 0L);
         return HistogramPointData.create(
-                startNanos, clock.now(), blank.series, 0, false, 0, false, 0, blank.bounds, counts);
+                startNanos, clock.now(), placeholder.series, 0, false, 0, false, 0, placeholder.bounds, counts);
     }
 }

@@ -18,16 +18,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gauges of what one agent holds and believes, and of its troubles. They are read at each collection. They report
- * nothing until the host has named the source, and a host of many agents never does.
+ * Gauges of one agent's state, membership view and troubles. They report nothing until the host sets their sources,
+ * which a host of many agents never does.
  */
 public final class Gauges implements AutoCloseable {
     /**
-     * One for each status of members, each trouble and each of the dead that are named, one for whether there is a leader, a
-     * term for each level, and one for each other gauge.
+     * One for each member status, trouble, reported dead member and tree level, one for the leader, and four plain
+     * gauges.
      */
     public static final int SERIES =
-            Series.MEMBERS.size() + Series.TROUBLES.size() + Holdings.DEAD_MAX + 1 + Series.LEVELS.size() + 4;
+            Series.MEMBERS.size() + Series.TROUBLES.size() + AgentSnapshot.DEAD_MAX + 1 + Series.LEVELS.size() + 4;
 
     private final ObservableLongMeasurement entries;
     private final ObservableLongMeasurement bytes;
@@ -39,8 +39,8 @@ public final class Gauges implements AutoCloseable {
     private final ObservableLongMeasurement troubles;
     private final ObservableDoubleMeasurement difference;
     private final BatchCallback callback;
-    private volatile @Nullable Supplier<Holdings> holdings;
-    private volatile @Nullable Supplier<Set<AgentTrouble>> troubled;
+    private volatile @Nullable Supplier<AgentSnapshot> stateSource;
+    private volatile @Nullable Supplier<Set<AgentTrouble>> troubleSource;
     private volatile BooleanSupplier hasVoters = () -> false;
     private volatile int awareness;
     private volatile double clockAheadSeconds;
@@ -56,15 +56,15 @@ public final class Gauges implements AutoCloseable {
         troubles = MurmurMetrics.agentTroubles(meter).buildObserver();
         difference = MurmurMetrics.clockDifference(meter).buildObserver();
         callback = meter.batchCallback(
-                this::tell, entries, bytes, members, dead, leaders, terms, score, troubles, difference);
+                this::observe, entries, bytes, members, dead, leaders, terms, score, troubles, difference);
     }
 
-    public void holds(Supplier<Holdings> now) {
-        holdings = now;
+    public void setStateSource(Supplier<AgentSnapshot> now) {
+        stateSource = now;
     }
 
-    public void troubled(Supplier<Set<AgentTrouble>> now) {
-        troubled = now;
+    public void setTroubleSource(Supplier<Set<AgentTrouble>> now) {
+        troubleSource = now;
     }
 
     public void hasVoters(BooleanSupplier now) {
@@ -84,10 +84,10 @@ public final class Gauges implements AutoCloseable {
         callback.close();
     }
 
-    private void tell() {
-        Supplier<Holdings> held = holdings;
-        if (held != null) {
-            Holdings now = held.get();
+    private void observe() {
+        Supplier<AgentSnapshot> state = stateSource;
+        if (state != null) {
+            AgentSnapshot now = state.get();
             entries.record(now.entries());
             bytes.record(now.bytes());
             members(now);
@@ -98,25 +98,25 @@ public final class Gauges implements AutoCloseable {
             score.record(awareness);
             difference.record(clockAheadSeconds);
         }
-        Supplier<Set<AgentTrouble>> known = troubled;
+        Supplier<Set<AgentTrouble>> known = troubleSource;
         if (known != null) {
             troubles(known.get());
         }
     }
 
-    /** Every kind, whether the agent is in it or not: an alert must know what it waits for. */
-    @SuppressWarnings("EnumOrdinal") // series are in the order of the constants
+    /** Reports inactive troubles too, as 0, so that an alert's series exists before it fires. */
+    @SuppressWarnings("EnumOrdinal") // series are in enum order
     private void troubles(Set<AgentTrouble> now) {
         for (AgentTrouble trouble : AgentTrouble.values()) {
-            // Only swarms with voters pay for that series.
+            // Only swarms with voters export the quorum series.
             if (trouble != AgentTrouble.QUORUM || hasVoters.getAsBoolean()) {
                 troubles.record(now.contains(trouble) ? 1 : 0, Series.TROUBLES.get(trouble.ordinal()));
             }
         }
     }
 
-    @SuppressWarnings("EnumOrdinal") // series are in the order of the constants
-    private void members(Holdings now) {
+    @SuppressWarnings("EnumOrdinal") // series are in enum order
+    private void members(AgentSnapshot now) {
         for (Status status : Status.values()) {
             Attributes state = Series.MEMBERS.get(status.ordinal());
             Attributes series = now.group() == null
@@ -138,9 +138,9 @@ public final class Gauges implements AutoCloseable {
                         Vocabulary.zone(member.zone().label())));
     }
 
-    private void group(Holdings.Group group) {
+    private void group(AgentSnapshot.Group group) {
         leaders.record(group.led() ? 1 : 0, id(group.id()));
-        for (Holdings.Term term : group.terms()) {
+        for (AgentSnapshot.Term term : group.terms()) {
             Attributes series = id(term.group()).toBuilder()
                     .put(MurmurAttributes.GROUP_LEVEL, (long) term.level())
                     .build();

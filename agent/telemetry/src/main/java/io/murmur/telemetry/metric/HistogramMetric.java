@@ -9,7 +9,7 @@ import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.resources.Resource;
 
-/** A histogram of ours as it is now, that no instrument of OpenTelemetry made. */
+/** A histogram snapshot that does not come from an SDK instrument. */
 record HistogramMetric(Resource resource, Signal.Metric metric, HistogramData data) implements MetricData {
     private static final InstrumentationScopeInfo SCOPE = InstrumentationScopeInfo.builder(Build.SCOPE)
             .setSchemaUrl(MurmurSchema.URL)

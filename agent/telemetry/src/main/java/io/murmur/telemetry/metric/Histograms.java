@@ -2,13 +2,13 @@ package io.murmur.telemetry.metric;
 
 import io.opentelemetry.context.Context;
 
-/** Takes measured values. */
+/** Records histogram measurements. */
 public interface Histograms {
     /**
-     * Takes in a value.
+     * Records a measurement.
      *
-     * @param series which one of the measure's
-     * @param context of the operation that was measured: where that is a recorded span, the value may show it
+     * @param series the index among the measure's series
+     * @param context the operation's context; a sampled span in it may become an exemplar
      */
     void record(Measure measure, int series, double value, Context context);
 }

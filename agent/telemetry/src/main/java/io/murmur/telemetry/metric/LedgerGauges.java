@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** Gauges of the replicas that an agent holds, and of its ledger's troubles. They are read at each collection. */
+/** Gauges of an agent's ledger replicas and ledger troubles. */
 public final class LedgerGauges implements AutoCloseable {
     private final Map<ObservableLongMeasurement, ToLongFunction<OfReplica>> gauges = new LinkedHashMap<>();
     private final ObservableLongMeasurement troubles;
     private final BatchCallback callback;
 
-    /** The numbers of one replica. */
+    /** The gauge values of one replica. */
     public record OfReplica(
             int shard,
             boolean leads,
@@ -32,7 +32,7 @@ public final class LedgerGauges implements AutoCloseable {
             int sessions,
             int openTransactions) {}
 
-    /** All that is told at one moment. */
+    /** The values for one collection. */
     public record Reading(List<OfReplica> replicas, Set<LedgerCause> troubles) {}
 
     public LedgerGauges(Meter meter, Supplier<Reading> now) {
@@ -46,10 +46,10 @@ public final class LedgerGauges implements AutoCloseable {
         gauges.put(MurmurMetrics.ledgerOpenTransactions(meter).buildObserver(), OfReplica::openTransactions);
         troubles = MurmurMetrics.ledgerTroubles(meter).buildObserver();
         callback = meter.batchCallback(
-                () -> tell(now.get()), troubles, gauges.keySet().toArray(ObservableLongMeasurement[]::new));
+                () -> observe(now.get()), troubles, gauges.keySet().toArray(ObservableLongMeasurement[]::new));
     }
 
-    private void tell(Reading now) {
+    private void observe(Reading now) {
         for (OfReplica replica : now.replicas) {
             Attributes shard = of(replica.shard);
             gauges.forEach((gauge, value) -> gauge.record(value.applyAsLong(replica), shard));

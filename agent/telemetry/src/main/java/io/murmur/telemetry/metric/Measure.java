@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A duration or another quantity that is reported as a histogram.
+ * The definition of a histogram.
  *
  * @param metric its name, unit and description
- * @param number its own among all measures, from 0
- * @param series the attributes of each of its series
- * @param bounds the upper bounds of its buckets, each of which is inside
+ * @param number its index in {@link #ALL}
+ * @param series the attributes of each series
+ * @param bounds the inclusive upper bounds of the buckets
  */
 record Measure(Signal.Metric metric, int number, List<Attributes> series, List<Double> bounds) {
-    /** Buckets from a loopback's round trip to an update that waited out a partition. */
+    /** Ranges from a loopback round trip to an update delayed by a partition. */
     private static final List<Double> SECONDS =
             List.of(.0001, .00025, .0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1., 2.5, 5., 10., 60.);
 

@@ -13,36 +13,36 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much an agent tells of itself in numbers. The basic set tells failures apart from successes and not from each other:
- * their {@code error.type} is the one that OpenTelemetry has for errors without a name.
+ * Selects the metrics that an agent exports. The basic set distinguishes failure from success but not one failure from
+ * another: {@code error.type} is always OpenTelemetry's fallback, {@code _OTHER}.
  */
 public enum MetricSet {
-    /** What alerts ask for, as the registry says: a few dozen series. */
+    /** The few dozen series that alerts need, as marked in the registry. */
     BASIC,
-    /** All that there is. */
+    /** Every metric. */
     ALL;
 
-    private static final String SOME_ERROR = "_OTHER";
+    private static final String OTHER_ERROR = "_OTHER";
 
     /**
-     * Which series of a metric are told, in their order, and which of the series that there are count together in each.
+     * Maps each exported series of a metric, in order, to the indexes of the series that it sums.
      *
-     * @param series all that there are
+     * @param series all series of the metric
      */
-    Map<Attributes, List<Integer>> told(Signal.Metric metric, List<Attributes> series) {
-        Map<Attributes, List<Integer>> told = new LinkedHashMap<>();
+    Map<Attributes, List<Integer>> group(Signal.Metric metric, List<Attributes> series) {
+        Map<Attributes, List<Integer>> groups = new LinkedHashMap<>();
         for (int i = 0; i < series.size(); i++) {
-            Attributes as = as(metric, series.get(i));
-            if (as != null) {
-                told.computeIfAbsent(as, _ -> new ArrayList<>()).add(i);
+            Attributes exported = exportedAttributes(metric, series.get(i));
+            if (exported != null) {
+                groups.computeIfAbsent(exported, _ -> new ArrayList<>()).add(i);
             }
         }
-        return told;
+        return groups;
     }
 
-    /** What a series of a metric is told as; null if it is not told. */
+    /** Returns the attributes with which a series is exported, or null if it is not in this set. */
     @Nullable
-    Attributes as(Signal.Metric metric, Attributes series) {
+    Attributes exportedAttributes(Signal.Metric metric, Attributes series) {
         if (this == ALL) {
             return series;
         }
@@ -53,7 +53,7 @@ public enum MetricSet {
         AttributesBuilder kept = series.toBuilder();
         kept.removeIf(key -> !basic.by().contains(key.getKey()));
         if (series.get(MurmurAttributes.ERROR_TYPE) != null) {
-            kept.put(MurmurAttributes.ERROR_TYPE, SOME_ERROR);
+            kept.put(MurmurAttributes.ERROR_TYPE, OTHER_ERROR);
         }
         Attributes left = kept.build();
         boolean wanted = basic.only().isEmpty()
@@ -61,7 +61,7 @@ public enum MetricSet {
         return wanted ? left : null;
     }
 
-    /** The upper bounds of a histogram's buckets. */
+    /** Returns the upper bounds of a histogram's buckets. */
     List<Double> bounds(Measure measure) {
         Basic basic =
                 this == ALL ? null : MurmurMetrics.BASIC.get(measure.metric().name());

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
-/** Counts how often each outcome of something has come. For any thread. */
+/** Counts occurrences of each outcome. Thread-safe. */
 public final class OutcomeCounts<E extends Enum<E>> {
     private final Map<E, LongAdder> counts;
 
@@ -20,7 +20,7 @@ public final class OutcomeCounts<E extends Enum<E>> {
         Objects.requireNonNull(counts.get(outcome)).increment();
     }
 
-    /** Returns the counts of all outcomes. A series that begins at 0 shows its first rise. */
+    /** Returns all counts, including zeros, so that a rate sees the first increment. */
     public Map<E, Long> now() {
         return counts.entrySet().stream()
                 .collect(Collectors.toMap(

@@ -7,7 +7,7 @@ import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** For how long an agent still has a passport. An agent that is to have none reports nothing. */
+/** The remaining validity of an agent's passport. Reports nothing if the agent is not configured to have one. */
 public final class PassportGauge implements AutoCloseable {
     public static final int SERIES = 1;
 
@@ -15,17 +15,17 @@ public final class PassportGauge implements AutoCloseable {
     private volatile @Nullable LongSupplier secondsLeft;
 
     public PassportGauge(Meter meter) {
-        gauge = MurmurMetrics.passportRemaining(meter).buildWithCallback(this::tell);
+        gauge = MurmurMetrics.passportRemaining(meter).buildWithCallback(this::observe);
     }
 
-    public void follows(LongSupplier seconds) {
+    public void setSource(LongSupplier seconds) {
         secondsLeft = seconds;
     }
 
-    private void tell(ObservableLongMeasurement to) {
+    private void observe(ObservableLongMeasurement measurement) {
         LongSupplier known = secondsLeft;
         if (known != null) {
-            to.record(known.getAsLong());
+            measurement.record(known.getAsLong());
         }
     }
 

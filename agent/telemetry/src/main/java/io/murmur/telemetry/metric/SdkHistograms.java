@@ -1,6 +1,6 @@
 package io.murmur.telemetry.metric;
 
-import io.murmur.telemetry.metric.EmptyHistograms.Blank;
+import io.murmur.telemetry.metric.EmptyHistograms.Placeholder;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.DoubleHistogram;
 import io.opentelemetry.api.metrics.DoubleHistogramBuilder;
@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** OpenTelemetry's own histograms, with exemplars. Threads that record at once wait for each other. */
+/** Records into the SDK's histograms, which support exemplars. Concurrent writers contend for a lock. */
 public final class SdkHistograms implements Histograms {
-    /** By number of the measure, then by series: null for one that is not told. */
+    /** Indexed by measure, then by series. Null for a series that is not exported. */
     private final List<List<@Nullable Series>> all;
 
     /** A histogram of doubles or of longs. */
@@ -24,22 +24,23 @@ public final class SdkHistograms implements Histograms {
         void record(double value, Attributes series, Context context);
     }
 
-    /** Where the values of a series go, and what it is told as. */
-    private record Series(Histogram histogram, Attributes told, Blank blank) {}
+    /** The instrument and exported attributes of a series. */
+    private record Series(Histogram histogram, Attributes attributes, Placeholder placeholder) {}
 
-    public SdkHistograms(Meter meter, MetricSet set, EmptyHistograms blanks) {
+    public SdkHistograms(Meter meter, MetricSet set, EmptyHistograms emptyHistograms) {
         all = Measure.ALL.stream()
-                .map(measure -> series(meter, set, blanks, measure))
+                .map(measure -> series(meter, set, emptyHistograms, measure))
                 .toList();
     }
 
-    private static List<@Nullable Series> series(Meter meter, MetricSet set, EmptyHistograms blanks, Measure measure) {
+    private static List<@Nullable Series> series(
+            Meter meter, MetricSet set, EmptyHistograms emptyHistograms, Measure measure) {
         List<@Nullable Series> series = new ArrayList<>();
         Map<Attributes, Series> known = new HashMap<>();
         Histogram histogram = null;
         for (Attributes attributes : measure.series()) {
-            Attributes told = set.as(measure.metric(), attributes);
-            if (told == null) {
+            Attributes exported = set.exportedAttributes(measure.metric(), attributes);
+            if (exported == null) {
                 series.add(null);
                 continue;
             }
@@ -47,7 +48,7 @@ public final class SdkHistograms implements Histograms {
             Histogram built = histogram == null ? build(meter, measure, bounds) : histogram;
             histogram = built;
             series.add(known.computeIfAbsent(
-                    told, as -> new Series(built, as, blanks.expect(measure.metric(), as, bounds))));
+                    exported, as -> new Series(built, as, emptyHistograms.register(measure.metric(), as, bounds))));
         }
         return series;
     }
@@ -70,10 +71,10 @@ public final class SdkHistograms implements Histograms {
 
     @Override
     public void record(Measure measure, int series, double value, Context context) {
-        Series told = all.get(measure.number()).get(series);
-        if (told != null) {
-            told.blank().fill(); // first: one series told twice is an error to Prometheus
-            told.histogram().record(value, told.told(), context);
+        Series exported = all.get(measure.number()).get(series);
+        if (exported != null) {
+            exported.placeholder().retire(); // first, because Prometheus rejects duplicate series
+            exported.histogram().record(value, exported.attributes(), context);
         }
     }
 }

@@ -6,27 +6,26 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * Counts every event in a plain array. A count costs an addition, and no allocation. One thread counts. Any thread may
- * read, and soon sees each count whole. A simulator has one tally for each of its threads, however many agents run
- * there.
+ * Allocation-free event counters in a plain array, with a single writer. Any thread may read: counts may be slightly
+ * stale, but are never torn. The simulator has one tally per thread, however many agents it runs.
  */
 public final class Tally {
     private static final VarHandle CELL = MethodHandles.arrayElementVarHandle(long[].class);
-    /** A cache line before the first cell and one behind the last, so that neighbours in memory do not slow it. */
-    private static final int MARGIN = 8;
+    /** One cache line of padding at each end of the array, to prevent false sharing. */
+    private static final int PADDING = 8;
 
-    /** Behind the cells of the series: all events together. */
+    /** The first cell after the series: the total number of events. */
     private static final int OPERATIONS = Cells.COUNT;
-    /** Behind that: those of them that became no span. */
+    /** The number of events that were not recorded as spans. */
     private static final int WITHOUT_SPAN = OPERATIONS + 1;
 
-    /** Behind that: the epochs that agents learnt of. */
+    /** The number of epochs that agents have learned of. */
     private static final int EPOCHS = WITHOUT_SPAN + 1;
 
-    private final long[] cells = new long[MARGIN + EPOCHS + 1 + MARGIN];
+    private final long[] cells = new long[PADDING + EPOCHS + 1 + PADDING];
 
     /** Counts an event. */
-    @SuppressWarnings("EnumOrdinal") // cells are laid out by ordinal, within one version of the code
+    @SuppressWarnings("EnumOrdinal") // cells are indexed by ordinal and never persisted
     public void count(Event event) {
         switch (event) {
             case Event.ExchangeEnded e -> add(Cells.EXCHANGES + e.agreement().ordinal(), 1);
@@ -59,59 +58,59 @@ public final class Tally {
         add(OPERATIONS, 1);
     }
 
-    /** The host sent a datagram. */
+    /** Counts a sent datagram. */
     public void sent(int bytes) {
         add(Cells.SENT, 1);
         add(Cells.SENT_BYTES, bytes);
     }
 
-    /** The host did not send a datagram. */
+    /** Counts a datagram that the host could not send. */
     @SuppressWarnings("EnumOrdinal")
     public void unsent(Loss reason) {
         add(Cells.UNSENT + reason.ordinal(), 1);
     }
 
-    /** The host received a datagram and hands it to the kernel. */
+    /** Counts a received datagram that is passed to the kernel. */
     public void received(int bytes) {
         add(Cells.RECEIVED, 1);
         add(Cells.RECEIVED_BYTES, bytes);
     }
 
-    /** The host received a datagram that the kernel shall not see. */
+    /** Counts a received datagram that is dropped before it reaches the kernel. */
     @SuppressWarnings("EnumOrdinal")
     public void dropped(int bytes, Loss reason) {
         add(Cells.DROPPED + reason.ordinal(), 1);
         add(Cells.RECEIVED_BYTES, bytes);
     }
 
-    /** How many events were counted. */
+    /** Returns the total number of events. */
     public long operations() {
         return read(OPERATIONS);
     }
 
-    /** How many of them became no span. */
+    /** Returns the number of events that were not recorded as spans. */
     public long operationsWithoutSpan() {
         return read(WITHOUT_SPAN);
     }
 
-    /** An agent knows of voters from now on. */
-    void epochBegan() {
+    /** Records that an agent has learned of a voter set. */
+    void epochStarted() {
         add(EPOCHS, 1);
     }
 
-    /** Whether an agent knows of voters. */
+    /** Returns whether any agent knows a voter set. */
     boolean knowsVoters() {
         return read(EPOCHS) > 0;
     }
 
-    /** The event counted last became no span. */
+    /** Counts an event that was not recorded as a span. */
     public void withoutSpan() {
         add(WITHOUT_SPAN, 1);
     }
 
-    /** The count of a cell of {@link Cells}. */
+    /** Returns the count in one of the {@link Cells}. */
     public long read(int cell) {
-        return (long) CELL.getOpaque(cells, MARGIN + cell);
+        return (long) CELL.getOpaque(cells, PADDING + cell);
     }
 
     private void round(Event.RoundBegan round) {
@@ -130,9 +129,9 @@ public final class Tally {
         add(Cells.FETCHED_BYTES, content.bytes().length());
     }
 
-    /** Adds to a cell of {@link Cells}. */
+    /** Adds to one of the {@link Cells}. */
     public void add(int cell, long count) {
-        int at = MARGIN + cell;
+        int at = PADDING + cell;
         CELL.setOpaque(cells, at, cells[at] + count);
     }
 }

@@ -15,20 +15,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The histograms of a host with many threads. Each thread records into {@link Buckets} of its own, and waits for no
- * other. A collection reads the sums. There are no exemplars.
+ * Contention-free histograms for a multi-threaded host. Each thread records into its own {@link Buckets}, and a
+ * collection merges them. Exemplars are not supported.
  */
 public final class ThreadHistograms implements MetricProducer {
     private final Clock clock = Clock.getDefault();
     private final long startNanos = clock.now();
     private final List<Buckets> threads;
 
-    /** @param count the number of threads */
+    /** Creates buckets for {@code count} threads. */
     public ThreadHistograms(int count) {
         threads = Stream.generate(Buckets::new).limit(count).toList();
     }
 
-    /** Those of each thread. */
+    /** Returns the buckets of each thread. */
     public List<Buckets> threads() {
         return threads;
     }
@@ -53,15 +53,15 @@ public final class ThreadHistograms implements MetricProducer {
     private HistogramPointData point(Measure measure, int series) {
         long[] counts = new long[measure.bounds().size() + 1];
         double sum = 0;
-        double least = Double.POSITIVE_INFINITY;
-        double greatest = 0;
+        double min = Double.POSITIVE_INFINITY;
+        double max = 0;
         for (Buckets thread : threads) {
             for (int bucket = 0; bucket < counts.length; bucket++) {
                 counts[bucket] += thread.count(measure, series, bucket);
             }
             sum += thread.sum(measure, series);
-            least = Math.min(least, thread.least(measure, series));
-            greatest = Math.max(greatest, thread.greatest(measure, series));
+            min = Math.min(min, thread.min(measure, series));
+            max = Math.max(max, thread.max(measure, series));
         }
         return HistogramPointData.create(
                 startNanos,
@@ -69,9 +69,9 @@ public final class ThreadHistograms implements MetricProducer {
                 measure.series().get(series),
                 sum,
                 true,
-                least,
+                min,
                 true,
-                greatest,
+                max,
                 measure.bounds(),
                 Arrays.stream(counts).boxed().toList());
     }

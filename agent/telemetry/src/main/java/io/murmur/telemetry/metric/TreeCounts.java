@@ -11,21 +11,21 @@ import io.murmur.schema.MurmurAttributes.ElectionStep;
 import io.murmur.schema.MurmurAttributes.HierarchyChange;
 import io.murmur.telemetry.vocabulary.TreeVocabulary;
 
-/** Finds the {@link Cells} in which events of the second kernel are counted. */
-@SuppressWarnings("EnumOrdinal") // cells are laid out by ordinal, within one version of the code
+/** Maps the events of the hierarchical kernel to {@link Cells}. */
+@SuppressWarnings("EnumOrdinal") // cells are indexed by ordinal and never persisted
 final class TreeCounts {
-    private static final int REFUSED_BY_ELECTION = Cells.REFUSALS;
-    private static final int REFUSED_BY_TREE = REFUSED_BY_ELECTION + ElectionRefusal.values().length;
-    private static final int REFUSED_BY_SPREAD = REFUSED_BY_TREE + TreeEvent.Reason.values().length;
+    private static final int ELECTION_REJECTIONS = Cells.REFUSALS;
+    private static final int TREE_REJECTIONS = ELECTION_REJECTIONS + ElectionRefusal.values().length;
+    private static final int MULTICAST_REJECTIONS = TREE_REJECTIONS + TreeEvent.Reason.values().length;
 
     private TreeCounts() {}
 
-    /** Counts an event of the second kernel. An event of an unknown extension only counts as an operation. */
+    /** Counts an event. Events of unknown extensions have no cell. */
     static void count(Event.Extended event, Tally tally) {
         switch (event) {
             case TreeEvent.Elected(int _, long _, ElectionEvent elected) -> count(elected, tally);
             case TreeEvent.Refused refused ->
-                tally.add(REFUSED_BY_TREE + refused.reason().ordinal(), 1);
+                tally.add(TREE_REJECTIONS + refused.reason().ordinal(), 1);
             case TreeEvent other -> count(other, tally);
             case SpreadEvent spread -> count(spread, tally);
             case DecisionEvent decision -> count(decision, tally);
@@ -41,7 +41,7 @@ final class TreeCounts {
         if (event instanceof ElectionEvent.SteppedDown down) {
             tally.add(Cells.RESIGNATIONS + TreeVocabulary.of(down.reason()).ordinal(), 1);
         } else if (event instanceof ElectionEvent.Refused refused) {
-            tally.add(REFUSED_BY_ELECTION + refused.reason().ordinal(), 1);
+            tally.add(ELECTION_REJECTIONS + refused.reason().ordinal(), 1);
         }
     }
 
@@ -57,9 +57,8 @@ final class TreeCounts {
 
     private static void count(DecisionEvent event, Tally tally) {
         switch (event) {
-            case DecisionEvent.EpochBegan _ -> tally.epochBegan();
-            case DecisionEvent.Asked _,
-                    DecisionEvent.Agreed _ -> {} // open questions are a gauge, and durations a histogram
+            case DecisionEvent.EpochBegan _ -> tally.epochStarted();
+            case DecisionEvent.Asked _, DecisionEvent.Agreed _ -> {} // covered by a gauge and a histogram
             case DecisionEvent.Voted _ -> tally.add(Cells.VOTES, 1);
             case DecisionEvent.Decided decided ->
                 tally.add(Cells.RESULTS + decided.result().outcome().ordinal(), 1);
@@ -79,7 +78,7 @@ final class TreeCounts {
             case SpreadEvent.Abandoned abandoned -> tally.add(Cells.ABANDONMENTS, abandoned.entries());
             case SpreadEvent.Announced announced ->
                 tally.add(Cells.ANNOUNCEMENTS, (long) announced.contacts() * announced.entries());
-            case SpreadEvent.Refused _ -> tally.add(REFUSED_BY_SPREAD, 1);
+            case SpreadEvent.Refused _ -> tally.add(MULTICAST_REJECTIONS, 1);
         }
     }
 }

@@ -5,26 +5,26 @@ import io.opentelemetry.api.trace.TraceId;
 import io.opentelemetry.sdk.trace.IdGenerator;
 
 /**
- * Gives a span the ids of its {@link Operation}. They are set just before the span starts, on the same thread. A span
- * that starts without them gets random ids.
+ * Gives a span the ids derived from its {@link Operation}. The caller sets them on the same thread just before it
+ * starts the span. Other spans get random ids.
  */
 public final class DerivedIds implements IdGenerator {
     private static final ThreadLocal<Pending> PENDING = ThreadLocal.withInitial(Pending::new);
 
-    /** Ids laid down for the next span of a thread; a span id of 0 is none. */
+    /** The ids for a thread's next span. Zero means unset. */
     private static final class Pending {
         private long traceLow;
         private long span;
     }
 
-    /** Lays down the ids of the next span that this thread starts. */
+    /** Sets the ids of the next span that this thread starts. */
     static void next(long traceLow, long span) {
         Pending pending = PENDING.get();
         pending.traceLow = traceLow;
         pending.span = span;
     }
 
-    /** Asked before the trace id, or alone where a parent gives that. */
+    /** The SDK calls this first, and asks for a trace id only if the span has no parent. */
     @Override
     public String generateSpanId() {
         Pending pending = PENDING.get();
@@ -47,7 +47,7 @@ public final class DerivedIds implements IdGenerator {
         return id;
     }
 
-    /** Takes back what no span used. */
+    /** Discards unused ids. */
     static void clear() {
         next(0, 0);
     }

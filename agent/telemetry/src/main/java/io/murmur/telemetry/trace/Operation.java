@@ -8,17 +8,16 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.telemetry.vocabulary.TreeChange;
 
 /**
- * The ids of an operation. They are hashes of facts that every agent knows that takes part in it, and are computed
- * before the agent decides whether to record a span. So both ends of an exchange, and all agents that apply an entry,
- * have one trace although no datagram carries it:
- *
+ * Derives an operation's trace id and span id, before the sampling decision, by hashing what every participant already
+ * knows. Both ends of an exchange, and all agents that apply an entry, therefore share a trace without propagating a
+ * context. The inputs are:
  * <ul>
- *   <li>an exchange is (the agent that opened it, its number);
- *   <li>an entry is (its owner, its version);
- *   <li>any other operation is (the agent, the time, its subject).
+ * <li>for an exchange, its initiator and its number;
+ * <li>for an entry, its owner and its version;
+ * <li>for any other operation, the agent, the time and the subject.
  * </ul>
  *
- * <p>The swarm's seed is part of every hash, so equal runs of the simulator have equal ids.
+ * <p>Every hash includes the swarm's seed, so identical simulator runs produce identical ids.
  */
 final class Operation {
     private static final long EXCHANGE = 0x45584348L;
@@ -26,7 +25,7 @@ final class Operation {
 
     private Operation() {}
 
-    /** Returns the lower half of the trace id. It decides whether the operation is recorded. */
+    /** Returns the lower half of the trace id, which determines the sampling decision. */
     static long trace(long seed, long agent, long nowNanos, Event event) {
         return switch (event) {
             case Event.ExchangeEnded e -> exchange(seed, agent, e.exchange());
@@ -57,50 +56,47 @@ final class Operation {
             case Event.LifecycleChanged _ -> other(seed, agent, nowNanos, 15);
             case Event.ClockChanged e -> other(seed, agent, nowNanos, mix(e.nanos()) + 17);
             case Event.TwinNoticed _, Event.TwinGone _ -> other(seed, agent, nowNanos, 18);
-            case Event.Extended e -> other(seed, agent, nowNanos, mix(TreeChange.about(e)) + 16);
+            case Event.Extended e -> other(seed, agent, nowNanos, mix(TreeChange.discriminator(e)) + 16);
         };
     }
 
-    static long exchange(long seed, long opener, int exchange) {
-        return id(seed, opener, exchange + (EXCHANGE << 32));
+    static long exchange(long seed, long initiator, int exchange) {
+        return id(seed, initiator, exchange + (EXCHANGE << 32));
     }
 
     static long entry(long seed, Entry entry) {
         return id(seed, entry.owner(), entry.version() + (ENTRY << 32));
     }
 
-    /** Returns the upper half of the trace id that belongs to a lower half. */
+    /** Derives the upper half of a trace id from its lower half. */
     static long traceHigh(long traceLow) {
         return orOne(mix(traceLow + SplitMix64.GAMMA));
     }
 
-    /**
-     * Returns the id of the span that begins a trace. That is the exchange as its opener sees it, or the writing of the
-     * entry.
-     */
+    /** Returns the id of a trace's root span: the initiator's side of an exchange, or the write of an entry. */
     static long root(long traceLow) {
         return orOne(mix(traceLow ^ SplitMix64.GAMMA));
     }
 
     /**
-     * Returns the id of a further span of a trace.
+     * Returns the id of a child span.
      *
-     * @param nowNanos tells apart what one agent does at several times
-     * @param peer tells apart what it does with several peers at once
+     * @param nowNanos distinguishes an agent's spans at different times
+     * @param peer distinguishes its simultaneous spans for different peers
      */
     static long child(long traceLow, long agent, long nowNanos, long peer) {
         return orOne(mix(id(traceLow, agent, nowNanos) + mix(peer)));
     }
 
-    private static long other(long seed, long agent, long nowNanos, long about) {
-        return id(seed + mix(about), agent, nowNanos);
+    private static long other(long seed, long agent, long nowNanos, long subject) {
+        return id(seed + mix(subject), agent, nowNanos);
     }
 
     private static long id(long seed, long first, long second) {
         return orOne(mix(mix(seed + first * SplitMix64.GAMMA) + second));
     }
 
-    /** OpenTelemetry takes an id of zero for none. */
+    /** Zero is an invalid id in OpenTelemetry. */
     private static long orOne(long id) {
         return id == 0 ? 1 : id;
     }

@@ -15,26 +15,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the spans in which agents asked questions or learnt of them, so that votes and results are in the same trace. A
- * question whose entry became no span is not remembered. Belongs to one thread.
+ * Remembers the span in which an agent wrote or received a question, so that the votes and the result join that trace.
+ * Unsampled questions are not tracked. Not thread-safe.
  */
 public final class QuestionTraces {
-    /** The most questions that are remembered. If there are more, the oldest one is forgotten. */
+    /** The capacity. Beyond it, the oldest question is evicted. */
     private static final int MAX = 1_000;
 
     private final Hasher hasher = new Hasher();
-    private final Map<Key, Learnt> learnt = new LinkedHashMap<>();
+    private final Map<Key, QuestionSpan> spans = new LinkedHashMap<>();
 
     private record Key(long agent, Hash question) {}
 
     /**
-     * How an agent learnt of a question.
+     * The span in which an agent first saw a question.
      *
-     * @param nanos when, in nanoseconds since the Unix epoch
+     * @param nanos its time, in nanoseconds since the Unix epoch
      */
-    record Learnt(SpanContext span, long nanos) {}
+    record QuestionSpan(SpanContext span, long nanos) {}
 
-    /** Takes an event that became a span. */
+    /** Remembers the span if the event wrote or applied a question. */
     public void recorded(long agent, long nowNanos, Event event, Context span) {
         Entry entry = switch (event) {
             case Event.EntryApplied e -> e.entry();
@@ -47,22 +47,22 @@ public final class QuestionTraces {
         Bytes text = Bytes.of(entry.value());
         if (Question.read(text) != null) {
             Key key = new Key(agent, Question.id(entry.keyBytes(), text, hasher));
-            learnt.put(key, new Learnt(Span.fromContext(span).getSpanContext(), nowNanos));
-            if (learnt.size() > MAX) {
-                learnt.remove(learnt.keySet().iterator().next());
+            spans.put(key, new QuestionSpan(Span.fromContext(span).getSpanContext(), nowNanos));
+            if (spans.size() > MAX) {
+                spans.remove(spans.keySet().iterator().next());
             }
         }
     }
 
-    /** Returns how an agent learnt of a question; null if that is not remembered. */
+    /** Returns a question's span, or null if it is not tracked. */
     @Nullable
-    Learnt find(long agent, Hash question) {
-        return learnt.get(new Key(agent, question));
+    QuestionSpan find(long agent, Hash question) {
+        return spans.get(new Key(agent, question));
     }
 
-    /** Returns the same, and forgets the question, which is closed. */
+    /** Removes and returns the span of a closed question, or null if it is not tracked. */
     @Nullable
-    Learnt close(long agent, Hash question) {
-        return learnt.remove(new Key(agent, question));
+    QuestionSpan close(long agent, Hash question) {
+        return spans.remove(new Key(agent, question));
     }
 }

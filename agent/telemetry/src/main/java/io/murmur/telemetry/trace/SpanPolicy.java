@@ -1,47 +1,47 @@
 package io.murmur.telemetry.trace;
 
 /**
- * Decides which operations become spans. As with OpenTelemetry's own ratio sampler, the decision depends only on the
- * trace id. Agents with the same policy therefore record the same traces whole, without telling each other.
+ * The sampler for operations. Like OpenTelemetry's ratio sampler, it decides by trace id alone, so agents with the same
+ * policy record complete traces without coordination.
  */
 public final class SpanPolicy {
     private static final SpanPolicy OFF = new SpanPolicy(-1);
     private static final SpanPolicy ALL = new SpanPolicy(Long.MAX_VALUE);
 
-    private final long highest;
+    private final long threshold;
 
-    private SpanPolicy(long highest) {
-        this.highest = highest;
+    private SpanPolicy(long threshold) {
+        this.threshold = threshold;
     }
 
-    /** None. */
+    /** Samples nothing. */
     public static SpanPolicy off() {
         return OFF;
     }
 
-    /** Every one. */
+    /** Samples every trace. */
     public static SpanPolicy all() {
         return ALL;
     }
 
     /**
-     * A share of all traces.
+     * Samples a fraction of traces.
      *
-     * @param share 0 to 1
+     * @param share the sampling ratio, 0 to 1
      */
     public static SpanPolicy share(double share) {
         if (!(share >= 0 && share <= 1)) {
-            throw new IllegalArgumentException("a share of " + share + " is not in 0..1");
+            throw new IllegalArgumentException("share " + share + " is not in 0..1");
         }
         return share == 0 ? OFF : share == 1 ? ALL : new SpanPolicy((long) (share * Long.MAX_VALUE));
     }
 
-    /** Whether any operation may be picked. */
+    /** Returns whether any trace can be sampled. */
     boolean active() {
-        return highest >= 0;
+        return threshold >= 0;
     }
 
-    public boolean picks(long traceLow) {
-        return (traceLow & Long.MAX_VALUE) <= highest;
+    public boolean samples(long traceLow) {
+        return (traceLow & Long.MAX_VALUE) <= threshold;
     }
 }

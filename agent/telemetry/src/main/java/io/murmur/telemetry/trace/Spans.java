@@ -18,7 +18,7 @@ import io.murmur.schema.MurmurAttributes.MulticastStep;
 import io.murmur.schema.MurmurAttributes.ProbeOutcome;
 import io.murmur.schema.MurmurAttributes.StateMergeOutcome;
 import io.murmur.schema.MurmurSpans;
-import io.murmur.telemetry.trace.QuestionTraces.Learnt;
+import io.murmur.telemetry.trace.QuestionTraces.QuestionSpan;
 import io.murmur.telemetry.vocabulary.Change;
 import io.murmur.telemetry.vocabulary.TreeVocabulary;
 import io.murmur.telemetry.vocabulary.Vocabulary;
@@ -37,7 +37,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a span of each event that the policy picks. Any other event costs a hash and a comparison. */
+/** Records a span for each sampled event. An unsampled event costs one hash and one comparison. */
 public final class Spans {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -51,39 +51,40 @@ public final class Spans {
         this.seed = seed;
     }
 
-    /** The context of the span that was recorded; the root context if none was. */
-    public Context record(long agent, long nowNanos, Event event, TraceAdmission follower) {
+    /** Returns the context of the recorded span, or the root context if the event is not sampled. */
+    public Context record(long agent, long nowNanos, Event event, TraceAdmission admission) {
         CreationContext creation = creation(event);
         if (creation != null) {
-            return follow(agent, nowNanos, event, creation, follower);
+            return follow(agent, nowNanos, event, creation, admission);
         }
-        SpanContext within = event instanceof Event.WriteRefused ? follower.end() : null;
+        SpanContext within = event instanceof Event.WriteRefused ? admission.endWrite() : null;
         if (within == null && !policy.active()) {
             return Context.root();
         }
         long trace = Operation.trace(seed, agent, nowNanos, event);
-        return within != null || policy.picks(trace)
+        return within != null || policy.samples(trace)
                 ? new Recording(agent, nowNanos, trace, Operation.root(trace), within).of(event)
                 : Context.root();
     }
 
-    /** The same for votes and results. They are in the trace of their question, or are no spans. */
+    /** Records a vote or a result in its question's trace. Returns the root context if there is no such trace. */
     public Context record(long agent, long nowNanos, DecisionEvent event, QuestionTraces questions) {
-        Learnt learnt = switch (event) {
+        QuestionSpan questionSpan = switch (event) {
             case DecisionEvent.Voted e -> questions.find(agent, e.question());
             case DecisionEvent.Decided e -> questions.close(agent, e.result().question());
             default -> null;
         };
-        if (learnt == null) {
+        if (questionSpan == null) {
             return Context.root();
         }
-        long trace = TraceAdmission.traceLow(learnt.span());
-        Recording recording = new Recording(agent, nowNanos, trace, Operation.root(trace), learnt.span());
-        recording.durationNanos = event instanceof DecisionEvent.Decided ? Math.max(0, nowNanos - learnt.nanos()) : 0;
+        long trace = TraceAdmission.traceLow(questionSpan.span());
+        Recording recording = new Recording(agent, nowNanos, trace, Operation.root(trace), questionSpan.span());
+        recording.durationNanos =
+                event instanceof DecisionEvent.Decided ? Math.max(0, nowNanos - questionSpan.nanos()) : 0;
         return recording.of(event);
     }
 
-    /** The context of the creation that an event is about, if it came along. */
+    /** Returns the creation context that came with the event's entry, if any. */
     private static @Nullable CreationContext creation(Event event) {
         return switch (event) {
             case Event.EntryApplied e -> e.context();
@@ -93,11 +94,11 @@ public final class Spans {
         };
     }
 
-    /** In the trace that the context names: the creation itself, or what continues it. An entry that changed nothing is no part of it. */
-    private Context follow(long agent, long nowNanos, Event event, CreationContext creation, TraceAdmission follower) {
+    /** Records a write or its application in the propagated trace. An ignored entry gets no span. */
+    private Context follow(long agent, long nowNanos, Event event, CreationContext creation, TraceAdmission admission) {
         SpanContext within = switch (event) {
-            case Event.EntryWritten _ -> follower.end();
-            case Event.EntryApplied _ when follower.follows(creation, nowNanos) -> remote(creation);
+            case Event.EntryWritten _ -> admission.endWrite();
+            case Event.EntryApplied _ when admission.follows(creation, nowNanos) -> remote(creation);
             default -> null;
         };
         return within == null
@@ -115,7 +116,7 @@ public final class Spans {
                 TraceId.fromLongs(traceHigh, traceLow), SpanId.fromLong(span), flags, TraceState.getDefault());
     }
 
-    /** One event on its way to a span. */
+    /** Builds the span of one event. */
     private final class Recording {
         private final long agent;
         private final long nowNanos;
@@ -128,8 +129,8 @@ public final class Spans {
 
         /**
          * @param trace the lower half of the trace id
-         * @param root the id of the span that begins what the event is about
-         * @param within the span that this one is a child of; null in a trace whose ids are derived
+         * @param root the id of the operation's first span
+         * @param within the parent span, or null if the trace's ids are derived
          */
         Recording(long agent, long nowNanos, long trace, long root, @Nullable SpanContext within) {
             this.agent = agent;
@@ -142,7 +143,7 @@ public final class Spans {
         Context of(Event event) {
             switch (event) {
                 case Event.ExchangeEnded e -> exchange(e);
-                case Event.DigestAnswered e -> answer(e);
+                case Event.DigestAnswered e -> respond(e);
                 case Event.EntryApplied e -> applied(e);
                 case Event.EntryIgnored e -> process(e.entry(), e.from(), Vocabulary.of(e.reason()));
                 case Event.RoundBegan e -> round(e);
@@ -172,8 +173,8 @@ public final class Spans {
                     root(MurmurSpans.electionInternal(tracer, won.term(), Vocabulary.id(group), level));
                 }
                 case TreeEvent.Elected(int _, long _, ElectionEvent.Refused e) ->
-                    refused(MessageFamily.ELECTION, e.from(), Vocabulary.error(e.reason()));
-                case TreeEvent.Refused e -> refused(MessageFamily.TREE, e.from(), Vocabulary.error(e.reason()));
+                    rejected(MessageFamily.ELECTION, e.from(), Vocabulary.error(e.reason()));
+                case TreeEvent.Refused e -> rejected(MessageFamily.TREE, e.from(), Vocabulary.error(e.reason()));
                 case TreeEvent.Counted _, TreeEvent.Uncounted _ -> count((TreeEvent) event);
                 case TreeEvent _ -> change(event);
                 case SpreadEvent e -> multicast(e);
@@ -183,7 +184,7 @@ public final class Spans {
                             e.question().prefix());
                 case DecisionEvent.Decided e -> decided(e.result());
                 case Event.EntryEnded _, Event.EntryReturned _, Event.Extended _ -> {
-                    return Context.root(); // an end takes no time, and nobody here knows other extensions
+                    return Context.root(); // expiry has no duration; other extensions are unknown
                 }
             }
             return end();
@@ -209,7 +210,7 @@ public final class Spans {
                     .fail(ExchangeOutcome.UNANSWERED.value());
         }
 
-        private void answer(Event.DigestAnswered digest) {
+        private void respond(Event.DigestAnswered digest) {
             String peer = Vocabulary.id(digest.peer());
             child(
                     MurmurSpans.exchangeServer(tracer, Vocabulary.of(digest.agreement()), digest.exchange(), peer),
@@ -248,12 +249,12 @@ public final class Spans {
         private void change(Event event) {
             Change change = Objects.requireNonNull(Change.of(event));
             start(MurmurSpans.changeInternal(tracer, change.type()), root, null);
-            builder().setAllAttributes(change.about());
+            builder().setAllAttributes(change.attributes());
         }
 
         // --- the hierarchy -----------------------------------------------------------------------------------------
 
-        private void refused(MessageFamily family, long from, String reason) {
+        private void rejected(MessageFamily family, long from, String reason) {
             received(reason)
                     .put(MurmurAttributes.MESSAGE_FAMILY, family.value())
                     .put(MurmurAttributes.PEER_ID, Vocabulary.id(from));
@@ -285,7 +286,7 @@ public final class Spans {
                             .put(MurmurAttributes.PEER_ID, Vocabulary.id(e.to()))
                             .fail(MulticastStep.ABANDONED.value());
                 case SpreadEvent.Refused e ->
-                    refused(MessageFamily.MULTICAST, e.from(), Vocabulary.error(TreeEvent.Reason.MALFORMED));
+                    rejected(MessageFamily.MULTICAST, e.from(), Vocabulary.error(TreeEvent.Reason.MALFORMED));
             }
         }
 
@@ -302,23 +303,23 @@ public final class Spans {
 
         // --- the span ----------------------------------------------------------------------------------------------
 
-        /** Begins a trace, or what the event is about within one. */
+        /** Starts the operation's first span, which is the trace's root unless a parent was propagated. */
         private Recording root(SpanBuilder span) {
             return start(span, root, within);
         }
 
-        /** Continues a trace that another agent began, or this one. */
+        /** Starts a child of the operation's first span. */
         private Recording child(SpanBuilder span, long peer) {
-            return start(span, Operation.child(trace, agent, nowNanos, peer), begun());
+            return start(span, Operation.child(trace, agent, nowNanos, peer), origin());
         }
 
-        /** The span that began what the event is about, at another agent or at this one. */
-        private SpanContext begun() {
+        /** Returns the operation's first span, which may belong to another agent. */
+        private SpanContext origin() {
             return within != null ? within : remote(Operation.traceHigh(trace), trace, root, TraceFlags.getSampled());
         }
 
         private Recording link() {
-            builder().addLink(begun());
+            builder().addLink(origin());
             return this;
         }
 

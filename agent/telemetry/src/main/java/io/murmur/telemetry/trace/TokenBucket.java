@@ -1,6 +1,6 @@
 package io.murmur.telemetry.trace;
 
-/** A token bucket. It limits how often something is done, on average and at once. The caller says what time it is. */
+/** A token bucket that is driven by the caller's clock. Not thread-safe. */
 public final class TokenBucket {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -9,15 +9,19 @@ public final class TokenBucket {
     private double tokens;
     private long filledNanos = Long.MIN_VALUE;
 
-    /** @param perSecond 0 for never; as many may be done at once as in a second, and one in any case */
+    /**
+     * Creates a full bucket. Its capacity is one second's worth of tokens, and at least one.
+     *
+     * @param perSecond the refill rate; 0 denies every request
+     */
     public TokenBucket(double perSecond) {
         this.perSecond = perSecond;
         this.capacity = perSecond == 0 ? 0 : Math.max(1, perSecond);
         this.tokens = capacity;
     }
 
-    /** Takes a token if there is one. */
-    public boolean take(long nowNanos) {
+    /** Takes a token, or returns false if none is available. */
+    public boolean tryAcquire(long nowNanos) {
         if (filledNanos == Long.MIN_VALUE) {
             filledNanos = nowNanos;
         }
@@ -25,8 +29,8 @@ public final class TokenBucket {
             tokens = Math.min(capacity, tokens + (nowNanos - filledNanos) / NANOS_PER_SECOND * perSecond);
             filledNanos = nowNanos;
         }
-        boolean any = tokens >= 1;
-        tokens -= any ? 1 : 0;
-        return any;
+        boolean available = tokens >= 1;
+        tokens -= available ? 1 : 0;
+        return available;
     }
 }

@@ -9,12 +9,11 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which traces that began elsewhere are continued. An application asks for that with a write, and other agents
- * with their entries. Each of the two has a limit of its own, so that no peer can use up the application's share.
- * Traces that are not continued are counted. One thread uses this class.
+ * Decides which propagated traces to follow, and counts each decision. Contexts arrive with the application's writes
+ * and with peers' entries. Each source has its own rate limit, so peers cannot starve the application. Not thread-safe.
  */
 public final class TraceAdmission {
-    /** Digits of half a trace id. */
+    /** The number of hex digits in half a trace id. */
     private static final int HALF = 16;
 
     private final SpanPolicy share;
@@ -25,7 +24,7 @@ public final class TraceAdmission {
     private @Nullable Write write;
     private long written;
 
-    /** A write that was begun within a trace, and is about to be made or refused. */
+    /** A traced write that the kernel has yet to accept or reject. */
     private record Write(CreationContext context, SpanContext parent) {}
 
     public TraceAdmission(FollowSettings settings, Tally tally) {
@@ -36,23 +35,23 @@ public final class TraceAdmission {
         this.tally = tally;
     }
 
-    /** Returns whether the trace of an entry that has arrived is continued. */
+    /** Returns whether to follow the trace of a received entry. */
     public boolean follows(CreationContext context, long nowNanos) {
-        return asked(context.traceLow(), entries, nowNanos);
+        return admit(context.traceLow(), entries, nowNanos);
     }
 
     /**
-     * Begins a write within a recorded span. Returns the context for the agents that apply the entry, or null if the
-     * trace is not followed.
+     * Starts a write under {@code parent}. Returns the context to propagate with the entry, or null if the trace is not
+     * followed.
      */
     @Nullable
-    public CreationContext begin(SpanContext parent, long agent, long nowNanos) {
+    public CreationContext startWrite(SpanContext parent, long agent, long nowNanos) {
         write = null;
         if (!parent.isValid() || !parent.isSampled()) {
             return null;
         }
         long traceLow = traceLow(parent);
-        if (!asked(traceLow, writes, nowNanos)) {
+        if (!admit(traceLow, writes, nowNanos)) {
             return null;
         }
         long span = Operation.child(traceLow, agent, nowNanos, ++written);
@@ -63,12 +62,12 @@ public final class TraceAdmission {
         return context;
     }
 
-    /** Ends the write. Returns the span that it is within, or null if no write was begun. */
+    /** Ends the pending write. Returns its parent span, or null if no write is pending. */
     @Nullable
-    SpanContext end() {
-        Write begun = write;
+    SpanContext endWrite() {
+        Write pending = write;
         write = null;
-        return begun == null ? null : begun.parent;
+        return pending == null ? null : pending.parent;
     }
 
     /** Returns the lower half of a trace id. */
@@ -76,11 +75,11 @@ public final class TraceAdmission {
         return HexFormat.fromHexDigitsToLong(span.getTraceId(), HALF, 2 * HALF);
     }
 
-    @SuppressWarnings("EnumOrdinal") // cells are laid out by ordinal, within one version of the code
-    private boolean asked(long traceLow, TokenBucket bucket, long nowNanos) {
-        TraceContextOutcome outcome = !share.picks(traceLow)
+    @SuppressWarnings("EnumOrdinal") // cells are indexed by ordinal and never persisted
+    private boolean admit(long traceLow, TokenBucket bucket, long nowNanos) {
+        TraceContextOutcome outcome = !share.samples(traceLow)
                 ? TraceContextOutcome.NOT_PICKED
-                : bucket.take(nowNanos) ? TraceContextOutcome.FOLLOWED : TraceContextOutcome.LIMITED;
+                : bucket.tryAcquire(nowNanos) ? TraceContextOutcome.FOLLOWED : TraceContextOutcome.LIMITED;
         tally.add(Cells.CONTEXTS + outcome.ordinal(), 1);
         return outcome == TraceContextOutcome.FOLLOWED;
     }

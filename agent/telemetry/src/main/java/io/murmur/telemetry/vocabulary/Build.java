@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.util.Objects;
 import java.util.Properties;
 
-/** The version of this build. Both hosts show it to people, and send it with every signal. */
+/** The build's version and instrumentation scope, which the agent and the simulator attach to every signal. */
 public final class Build {
     /** The instrumentation scope of all signals. */
     public static final String SCOPE = "io.murmur";
@@ -18,8 +18,8 @@ public final class Build {
     private static String version() {
         try (InputStream in = Build.class.getResourceAsStream("build.properties")) {
             Properties properties = new Properties();
-            properties.load(Objects.requireNonNull(in, "a build without build.properties"));
-            return Objects.requireNonNull(properties.getProperty("version"), "build.properties without a version");
+            properties.load(Objects.requireNonNull(in, "build.properties is missing"));
+            return Objects.requireNonNull(properties.getProperty("version"), "build.properties has no version");
         } catch (IOException broken) {
             throw new IllegalStateException("build.properties cannot be read", broken);
         }

@@ -17,24 +17,24 @@ import io.opentelemetry.api.logs.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of the agent, or of what it believes. It is always reported as a log event if the registry has one, and as a
- * span if the policy picks it.
+ * A change in an agent's state or in its view of the swarm. It is always emitted as a log event if the registry defines
+ * one, and recorded as a span if it is sampled.
  *
- * @param event the log event with what it must say; null for a change that is only counted
- * @param about all attributes, and the span
+ * @param event creates the log event with its required attributes; null if the registry defines none
+ * @param attributes the attributes of both the log event and the span
  */
-public record Change(ChangeType type, @Nullable Emitter event, Attributes about) {
-    /** Begins a log record. */
+public record Change(ChangeType type, @Nullable Emitter event, Attributes attributes) {
+    /** Creates a log record builder. */
     public interface Emitter {
-        LogRecordBuilder begin(Logger logger);
+        LogRecordBuilder builder(Logger logger);
     }
 
-    /** Begins a log record that must say one thing. */
-    private interface Saying<T> {
-        LogRecordBuilder begin(Logger logger, T value);
+    /** Creates the builder of a log record that has one required attribute. */
+    private interface ValueEmitter<T> {
+        LogRecordBuilder builder(Logger logger, T value);
     }
 
-    /** The change that an event of the kernel is; null if it is an operation instead. */
+    /** Returns the change that a kernel event represents, or null if the event is an operation. */
     public static @Nullable Change of(Event event) {
         return switch (event) {
             case Event.ExchangeEnded _,
@@ -56,7 +56,7 @@ public record Change(ChangeType type, @Nullable Emitter event, Attributes about)
             case Event.MemberChanged e -> member(e);
             case Event.MemberForgotten e -> forgotten(e);
             case Event.Refuted e ->
-                told(
+                withValue(
                         ChangeType.REFUTATION,
                         MurmurEvents::agentRefutation,
                         MurmurAttributes.AGENT_INCARNATION,
@@ -64,7 +64,7 @@ public record Change(ChangeType type, @Nullable Emitter event, Attributes about)
             case Event.TwinNoticed _ -> twin(TwinState.NOTICED);
             case Event.TwinGone _ -> twin(TwinState.GONE);
             case Event.AwarenessChanged e ->
-                told(
+                withValue(
                         ChangeType.AWARENESS,
                         MurmurEvents::agentAwarenessChange,
                         MurmurAttributes.AGENT_AWARENESS_SCORE,
@@ -125,7 +125,7 @@ public record Change(ChangeType type, @Nullable Emitter event, Attributes about)
         return new Change(ChangeType.REMOVAL, logger -> MurmurEvents.memberRemoval(logger, peer), attributes.build());
     }
 
-    private static <T> Change told(ChangeType type, Saying<T> event, AttributeKey<T> key, T value) {
-        return new Change(type, logger -> event.begin(logger, value), Attributes.of(key, value));
+    private static <T> Change withValue(ChangeType type, ValueEmitter<T> event, AttributeKey<T> key, T value) {
+        return new Change(type, logger -> event.builder(logger, value), Attributes.of(key, value));
     }
 }

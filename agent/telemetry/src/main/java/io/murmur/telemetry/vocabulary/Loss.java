@@ -2,18 +2,18 @@ package io.murmur.telemetry.vocabulary;
 
 /** Why a host did not send a datagram, or dropped one before the kernel saw it. */
 public enum Loss {
-    /** Too short to be anything. */
+    /** The datagram is too short to be valid. */
     SHORT,
-    /** In an envelope of a version that is not spoken here. */
+    /** The envelope version is not supported. */
     OTHER_VERSION,
-    /** Sealed with a key that is not on the ring. */
+    /** The encryption key is not in the keyring. */
     UNKNOWN_KEY,
-    /** Its seal is wrong: forged, damaged, or of another swarm. */
+    /** Authentication failed: the datagram is forged, corrupt or from another swarm. */
     NOT_AUTHENTIC,
-    /** Seen before, or too old to tell. */
+    /** The datagram is a duplicate, or older than the replay window. */
     REPLAYED,
-    /** There was no room to queue it. */
+    /** The queue was full. */
     OVERFLOW,
-    /** The system refused it. */
+    /** The operating system reported an error. */
     FAILED
 }

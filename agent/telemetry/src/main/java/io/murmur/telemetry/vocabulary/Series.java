@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The attributes of every series there is, built once: each list is in the order of the kernel's own constants. */
+/** The precomputed attributes of every series. Each list is indexed by the ordinal of the enum that it names. */
 public final class Series {
     public static final List<Attributes> PLAIN = List.of(Attributes.empty());
 
@@ -117,14 +117,14 @@ public final class Series {
     public static final List<Attributes> COUNTS =
             each(MurmurAttributes.COUNT_OUTCOME, CountOutcome.values(), CountOutcome::value);
 
-    /** Of elections by {@link ElectionRefusal}, of the tree by {@link TreeEvent.Reason}, then of multicast. */
+    /** Election rejections by {@link ElectionRefusal}, tree rejections by {@link TreeEvent.Reason}, then multicast. */
     public static final List<Attributes> REFUSALS = concat(
             concat(
                     of(MessageFamily.ELECTION, errors(ElectionRefusal.values())),
                     of(MessageFamily.TREE, errors(TreeEvent.Reason.values()))),
             of(MessageFamily.MULTICAST, errors(new Enum<?>[] {TreeEvent.Reason.MALFORMED})));
 
-    /** By level of a group. */
+    /** By group level. */
     public static final List<Attributes> LEVELS = IntStream.rangeClosed(0, Descriptor.LEVEL_MAX)
             .mapToObj(level -> Attributes.of(MurmurAttributes.GROUP_LEVEL, (long) level))
             .toList();
@@ -156,7 +156,7 @@ public final class Series {
                 .toList();
     }
 
-    /** By the reasons' order. */
+    /** Returns one {@code error.type} series for each reason, in order. */
     public static List<Attributes> errors(Enum<?>[] reasons) {
         return each(MurmurAttributes.ERROR_TYPE, reasons, Vocabulary::error);
     }

@@ -14,16 +14,18 @@ import io.opentelemetry.api.logs.LogRecordBuilder;
 import io.opentelemetry.api.logs.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the {@link Change} of an event of the second kernel. It is a log event if operators need it. */
+/**
+ * Maps the events of the hierarchical kernel to a {@link Change}. Only those that matter to operators have a log event.
+ */
 public final class TreeChange {
-    /** Begins a log record about a group. */
-    private interface OfGroup {
-        LogRecordBuilder begin(Logger logger, String group, long level);
+    /** Creates the builder of a log record about a group. */
+    private interface GroupEmitter {
+        LogRecordBuilder builder(Logger logger, String group, long level);
     }
 
     private TreeChange() {}
 
-    /** Null for what changes nothing: a message that was refused, updates that were carried on, counting. */
+    /** Returns null for events that change nothing: rejected messages, forwarded updates and counts. */
     static @Nullable Change of(Event.Extended event) {
         return switch (event) {
             case TreeEvent.Elected(int level, long group, ElectionEvent elected) -> election(level, group, elected);
@@ -33,7 +35,7 @@ public final class TreeChange {
             case TreeEvent.Vanished e -> of(ChangeType.LOSS, MurmurEvents::groupLoss, e.level(), e.group());
             case TreeEvent.Abandoned e ->
                 of(ChangeType.ABANDONMENT, MurmurEvents::groupAbandonment, e.level(), e.group());
-            case TreeEvent.Listed e -> silent(ChangeType.LISTING, e.level(), e.group());
+            case TreeEvent.Listed e -> withoutLogEvent(ChangeType.LISTING, e.level(), e.group());
             case TreeEvent.Referred _ -> new Change(ChangeType.REFERRAL, null, Attributes.empty());
             default -> null;
         };
@@ -49,7 +51,8 @@ public final class TreeChange {
             case ElectionEvent.HandedOver e -> step(ChangeType.LEADERSHIP, level, group, e.term(), e.successor());
             case ElectionEvent.Followed e -> step(ChangeType.FOLLOWING, level, group, e.term(), e.leader());
             case ElectionEvent.Voted e -> step(ChangeType.VOTE, level, group, e.term(), e.candidate());
-            case ElectionEvent.Configured _, ElectionEvent.Removed _ -> silent(ChangeType.CONFIGURATION, level, group);
+            case ElectionEvent.Configured _, ElectionEvent.Removed _ ->
+                withoutLogEvent(ChangeType.CONFIGURATION, level, group);
             case ElectionEvent.Refused _ -> null;
         };
     }
@@ -59,16 +62,16 @@ public final class TreeChange {
     }
 
     private static Change step(ChangeType type, int level, long group, long term, long peer) {
-        Attributes about = term(level, group, term)
+        Attributes attributes = term(level, group, term)
                 .put(MurmurAttributes.PEER_ID, Vocabulary.id(peer))
                 .build();
-        return new Change(type, null, about);
+        return new Change(type, null, attributes);
     }
 
-    /** Tells apart what an agent does at one time, the same in every run. */
-    public static long about(Event.Extended event) {
+    /** Returns a deterministic value that distinguishes an agent's simultaneous events. */
+    public static long discriminator(Event.Extended event) {
         return switch (event) {
-            case TreeEvent.Elected(int _, long group, ElectionEvent elected) -> group + about(elected);
+            case TreeEvent.Elected(int _, long group, ElectionEvent elected) -> group + discriminator(elected);
             case TreeEvent.Regrouped e -> e.group() + 2;
             case TreeEvent.Divided e -> e.group() + 3;
             case TreeEvent.Merged e -> e.group() + 4;
@@ -87,7 +90,7 @@ public final class TreeChange {
         };
     }
 
-    private static long about(ElectionEvent event) {
+    private static long discriminator(ElectionEvent event) {
         return switch (event) {
             case ElectionEvent.BecameLeader _ -> 0;
             case ElectionEvent.SteppedDown _ -> 1;
@@ -144,23 +147,25 @@ public final class TreeChange {
 
     private static Change regrouped(TreeEvent.Regrouped move) {
         String group = Vocabulary.id(move.group());
-        AttributesBuilder about = group(move.level(), move.group());
+        AttributesBuilder attributes = group(move.level(), move.group());
         if (move.before() != 0) {
-            about.put(MurmurAttributes.GROUP_PREVIOUS_ID, Vocabulary.id(move.before()));
+            attributes.put(MurmurAttributes.GROUP_PREVIOUS_ID, Vocabulary.id(move.before()));
         }
         return new Change(
-                ChangeType.REGROUPING, logger -> MurmurEvents.groupChange(logger, group, move.level()), about.build());
+                ChangeType.REGROUPING,
+                logger -> MurmurEvents.groupChange(logger, group, move.level()),
+                attributes.build());
     }
 
-    private static Change of(ChangeType type, OfGroup event, int level, long group) {
+    private static Change of(ChangeType type, GroupEmitter event, int level, long group) {
         String id = Vocabulary.id(group);
         return new Change(
                 type,
-                logger -> event.begin(logger, id, level),
+                logger -> event.builder(logger, id, level),
                 group(level, group).build());
     }
 
-    private static Change silent(ChangeType type, int level, long group) {
+    private static Change withoutLogEvent(ChangeType type, int level, long group) {
         return new Change(type, null, group(level, group).build());
     }
 

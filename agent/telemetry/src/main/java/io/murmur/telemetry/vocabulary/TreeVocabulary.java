@@ -10,7 +10,7 @@ import io.murmur.schema.MurmurAttributes.HierarchyChange;
 import io.murmur.schema.MurmurAttributes.LeaderResignationReason;
 import org.jspecify.annotations.Nullable;
 
-/** Translates names of the second kernel into those of the registry. */
+/** Maps the enums and events of the hierarchical kernel to the registry's attribute values. */
 public final class TreeVocabulary {
     private TreeVocabulary() {}
 
@@ -31,7 +31,7 @@ public final class TreeVocabulary {
         };
     }
 
-    /** What is done or learnt in an election; null if a message was refused. */
+    /** Returns the election step, or null for a rejected message. */
     public static @Nullable ElectionStep of(ElectionEvent event) {
         return switch (event) {
             case ElectionEvent.Asked _ -> ElectionStep.ASKED;
@@ -48,7 +48,7 @@ public final class TreeVocabulary {
         };
     }
 
-    /** The change of the tree that an event is; null if it is none. */
+    /** Returns the change to the tree, or null if the event is not one. */
     public static @Nullable HierarchyChange of(TreeEvent event) {
         return switch (event) {
             case TreeEvent.Regrouped _ -> HierarchyChange.REGROUPING;
@@ -62,7 +62,7 @@ public final class TreeVocabulary {
         };
     }
 
-    /** What came of counting the swarm; null if an event is about something else. */
+    /** Returns the outcome of a swarm count, or null for any other event. */
     public static @Nullable CountOutcome outcome(TreeEvent event) {
         return switch (event) {
             case TreeEvent.Counted e -> e.census().partial() ? CountOutcome.PARTIAL : CountOutcome.WHOLE;

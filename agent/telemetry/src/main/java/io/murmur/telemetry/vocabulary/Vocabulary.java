@@ -14,7 +14,7 @@ import io.murmur.schema.MurmurAttributes.StateMergeOutcome;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/** Translates names of the first kernel into those of the registry. */
+/** Maps the enums of the gossip kernel to the registry's attribute values. */
 public final class Vocabulary {
     private Vocabulary() {}
 
@@ -91,17 +91,20 @@ public final class Vocabulary {
         };
     }
 
-    /** The {@code error.type} of a reason: its own name. */
+    /** Returns the {@code error.type} of a reason: its name in lower case. */
     public static String error(Enum<?> reason) {
         return reason.name().toLowerCase(Locale.ROOT);
     }
 
-    /** How a zone is written: Prometheus takes an empty label for none, and nobody could choose it. */
+    /**
+     * Formats a zone. An empty zone becomes "-", because Prometheus drops empty labels and dashboards could not select
+     * it.
+     */
     public static String zone(String label) {
         return label.isEmpty() ? "-" : label;
     }
 
-    /** How ids are written: 16 hexadecimal digits. */
+    /** Formats an id as 16 hexadecimal digits. */
     public static String id(long id) {
         return HexFormat.of().toHexDigits(id);
     }

@@ -21,18 +21,18 @@ class AgentResourceTest {
     }
 
     @Test
-    void whatOperatorsSayOfAProcessIsToldWithEverySignal() {
+    void theEnvironmentOverridesEverythingButTheAgentsIdentity() {
         Resource resource = resource(Map.of(
                 "OTEL_RESOURCE_ATTRIBUTES",
                 "k8s.pod.name=cup-0, deployment.environment.name=a%20b+c,service.name=listed,murmur.agent.id=forged"));
         assertEquals("cup-0", value(resource, "k8s.pod.name"));
         assertEquals("a b+c", value(resource, "deployment.environment.name"));
         assertEquals("listed", value(resource, "service.name"));
-        assertEquals("0000000000000007", value(resource, "murmur.agent.id"), "who the agent is, it knows itself");
+        assertEquals("0000000000000007", value(resource, "murmur.agent.id"), "the identity cannot be overridden");
     }
 
     @Test
-    void theNameOfTheServiceHasAVariableThatWins() {
+    void otelServiceNameTakesPrecedence() {
         Map<String, String> both =
                 Map.of("OTEL_RESOURCE_ATTRIBUTES", "service.name=listed", "OTEL_SERVICE_NAME", "edge");
         assertEquals("edge", value(resource(both), "service.name"));
@@ -40,7 +40,7 @@ class AgentResourceTest {
     }
 
     @Test
-    void aListThatIsWrongIsLeftOutAsAWhole() {
+    void aMalformedListIsIgnoredEntirely() {
         assertThrows(IllegalArgumentException.class, () -> ListedAttributes.parse("a=%zz"));
         assertThrows(IllegalArgumentException.class, () -> ListedAttributes.parse("just words"));
         assertNull(value(resource(Map.of("OTEL_RESOURCE_ATTRIBUTES", "a=1,b")), "a"));

@@ -1,20 +1,20 @@
 package io.murmur.telemetry.export;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.telemetry.EventSamples;
 import io.murmur.telemetry.Telemetry;
+import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.SpanPolicy;
-import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The pipeline to a real HTTP server that takes whatever comes. */
+/** Tests the pipeline against a real HTTP server that accepts every export. */
 class PipelineIT {
     private static final AgentResource AGENT = new AgentResource(7, "cup", "kitchen", "1");
 
@@ -56,7 +56,7 @@ class PipelineIT {
 
     @Test
     void spansMetricsAndEventsReachTheEndpointUnderTheAgentsName() {
-        try (Pipeline pipeline = Pipeline.otlp(settings(server.getAddress().getPort()), AGENT);
+        try (Pipeline pipeline = pipeline();
                 Telemetry telemetry = Telemetry.of(pipeline.openTelemetry(), SpanPolicy.all(), 1)) {
             EventSamples.all().forEach(event -> telemetry.record(7, 1_000, event));
             pipeline.flush();
@@ -70,21 +70,10 @@ class PipelineIT {
     }
 
     @Test
-    void anEndpointThatIsNotThereCostsNothingButTime() {
+    void recordingContinuesWhileTheEndpointIsDown() {
         server.stop(0);
-        try (Pipeline pipeline = Pipeline.otlp(settings(server.getAddress().getPort()), AGENT);
+        try (Pipeline pipeline = pipeline();
                 Telemetry telemetry = Telemetry.of(pipeline.openTelemetry(), SpanPolicy.all(), 1)) {
-            EventSamples.all().forEach(event -> telemetry.record(7, 1_000, event));
-
-            assertEquals(EventSamples.all().size(), telemetry.tally().operations());
-        }
-    }
-
-    @Test
-    void withoutAnEndpointThereIsNoSdkAtAll() {
-        try (Pipeline pipeline = Pipeline.none();
-                Telemetry telemetry = Telemetry.of(pipeline.openTelemetry(), SpanPolicy.all(), 1)) {
-            assertSame(OpenTelemetry.noop(), pipeline.openTelemetry());
             EventSamples.all().forEach(event -> telemetry.record(7, 1_000, event));
 
             assertEquals(EventSamples.all().size(), telemetry.tally().operations());
@@ -95,7 +84,9 @@ class PipelineIT {
         return bodies.getOrDefault(path, "");
     }
 
-    private static ExportSettings settings(int port) {
-        return new ExportSettings("http://127.0.0.1:" + port, Map.of(), Duration.ofMinutes(1));
+    private Pipeline pipeline() {
+        String endpoint = "http://127.0.0.1:" + server.getAddress().getPort();
+        ExportSettings settings = new ExportSettings(endpoint, Map.of(), Duration.ofMinutes(1));
+        return Pipeline.of(settings, AGENT, List.of(), MetricSet.ALL, ExportListener.NONE);
     }
 }

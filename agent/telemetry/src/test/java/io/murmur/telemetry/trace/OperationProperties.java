@@ -29,33 +29,33 @@ class OperationProperties {
 
     @Property
     void bothEndsOfAnExchangeFindTheSameTrace(
-            @ForAll long seed, @ForAll long opener, @ForAll long peer, @ForAll int exchange, @ForAll long later) {
+            @ForAll long seed, @ForAll long initiator, @ForAll long peer, @ForAll int exchange, @ForAll long later) {
         Event.Agreement same = Event.Agreement.SAME;
 
         assertEquals(
-                Operation.trace(seed, opener, 0, new Event.ExchangeEnded(exchange, peer, same, 1)),
-                Operation.trace(seed, peer, later, new Event.DigestAnswered(exchange, opener, same)));
+                Operation.trace(seed, initiator, 0, new Event.ExchangeEnded(exchange, peer, same, 1)),
+                Operation.trace(seed, peer, later, new Event.DigestAnswered(exchange, initiator, same)));
     }
 
     @Property
-    void whatIsPickedAtAShareIsPickedAtEveryHigherShare(
+    void aTraceSampledAtOneShareIsSampledAtEveryHigherShare(
             @ForAll @DoubleRange(max = 1) double lower,
             @ForAll @DoubleRange(max = 1) double higher,
             @ForAll long trace) {
-        boolean pickedLower = SpanPolicy.share(Math.min(lower, higher)).picks(trace);
-        boolean pickedHigher = SpanPolicy.share(Math.max(lower, higher)).picks(trace);
+        boolean pickedLower = SpanPolicy.share(Math.min(lower, higher)).samples(trace);
+        boolean pickedHigher = SpanPolicy.share(Math.max(lower, higher)).samples(trace);
 
         assertEquals(pickedLower, pickedLower && pickedHigher);
     }
 
     @Property
-    void offPicksNoneAndAllPicksEvery(@ForAll long trace) {
-        assertEquals(false, SpanPolicy.off().picks(trace));
-        assertEquals(true, SpanPolicy.all().picks(trace));
+    void offSamplesNothingAndAllSamplesEverything(@ForAll long trace) {
+        assertEquals(false, SpanPolicy.off().samples(trace));
+        assertEquals(true, SpanPolicy.all().samples(trace));
     }
 
     @Example
-    void aShareThatIsNoneIsRefused() {
+    void rejectsAnInvalidShare() {
         assertThrows(IllegalArgumentException.class, () -> SpanPolicy.share(1.1));
         assertThrows(IllegalArgumentException.class, () -> SpanPolicy.share(Double.NaN));
     }

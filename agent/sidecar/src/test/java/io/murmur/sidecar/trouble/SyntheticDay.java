@@ -15,24 +15,24 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * Hours made of a recording of minutes, and what the rules say to them. Every agent goes through the recorded minutes in an
- * order of its own, again and again, so that what happens to agents at times coincides in every way.
+ * Builds hours of data from a recording of a few minutes, and evaluates the rules on them. Each agent replays the
+ * recorded minutes in its own random order, so that occasional events coincide in many combinations.
  */
-record Day(Recording recording, Path rules) {
-    /** Longer than anything must last before an alert fires. */
+record SyntheticDay(Recording recording, Path rules) {
+    /** Longer than any alert's pending period. */
     private static final int LEAD_MINUTES = 20;
 
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
-    /** Fires always: where it is not seen, others would not be either. */
+    /** Always fires, which proves that the test can see alerts. */
     private static final String CONTROL = """
             groups: [{name: control, rules: [{alert: Control, expr: vector(1)}]}]
             """;
 
-    /** What promtool has against an hour without alerts; empty if nothing. */
-    String hour(int hour, Path folder) throws Exception {
+    /** Returns promtool's output if an alert fires in this hour, or an empty string. */
+    String hour(int hour, Path directory) throws Exception {
         int minutes = LEAD_MINUTES + 60;
-        Files.writeString(folder.resolve("control.yaml"), CONTROL);
+        Files.writeString(directory.resolve("control.yaml"), CONTROL);
         ObjectNode file = YAML.createObjectNode();
         file.putArray("rule_files").add(rules.toString()).add("control.yaml");
         file.put("evaluation_interval", Recording.STEP.toSeconds() + "s");
@@ -44,23 +44,23 @@ record Day(Recording recording, Path rules) {
                     .put("series", series.name() + text(series.labels()))
                     .put("values", values(series, order, minutes));
         }
-        ObjectNode question = test.putArray("promql_expr_test").addObject();
-        question.put("expr", "count by (alertname) (count_over_time(ALERTS{alertstate=\"firing\"}[1h]))");
-        question.put("eval_time", minutes + "m");
-        question.putArray("exp_samples")
+        ObjectNode query = test.putArray("promql_expr_test").addObject();
+        query.put("expr", "count by (alertname) (count_over_time(ALERTS{alertstate=\"firing\"}[1h]))");
+        query.put("eval_time", minutes + "m");
+        query.putArray("exp_samples")
                 .addObject()
                 .put("labels", "{alertname=\"Control\"}")
                 .put("value", 1);
-        Path written = folder.resolve("hour.yaml");
+        Path written = directory.resolve("hour.yaml");
         YAML.writeValue(written.toFile(), file);
-        return judge(written, folder);
+        return runPromtool(written, directory);
     }
 
-    private static String judge(Path file, Path folder) throws IOException, InterruptedException {
+    private static String runPromtool(Path file, Path directory) throws IOException, InterruptedException {
         List<String> command = List.of(Program.onThePath("promtool"), "test", "rules", file.toString());
-        Path log = folder.resolve("promtool.log");
+        Path log = directory.resolve("promtool.log");
         int code = new ProcessBuilder(command)
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start()
@@ -74,7 +74,7 @@ record Day(Recording recording, Path rules) {
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 
-    /** Counters go on from where they are; others have the value that they had. */
+    /** Counters accumulate the recorded increments. Other series repeat the recorded values. */
     private String values(Series series, Random order, int minutes) {
         StringBuilder text = new StringBuilder();
         List<Double> recorded = series.values();
@@ -83,8 +83,8 @@ record Day(Recording recording, Path rules) {
             int from = order.nextInt(recording.minutes()) * Recording.STEPS;
             for (int i = from + 1; i <= from + Recording.STEPS; i++) {
                 double value = recorded.get(i);
-                double grown = value - recorded.get(i - 1);
-                sum += grown > 0 ? grown : 0;
+                double increment = value - recorded.get(i - 1);
+                sum += increment > 0 ? increment : 0;
                 text.append(Double.isNaN(value) ? "stale" : series.counts() ? sum : value)
                         .append(' ');
             }

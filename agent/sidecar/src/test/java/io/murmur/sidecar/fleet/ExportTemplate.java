@@ -18,44 +18,44 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Asks a real agent once what it tells a Collector in numbers, so that synthetic ones can tell the same. */
-final class Portrait {
-    private Portrait() {}
+/** Captures a real agent's metrics export for synthetic agents to replay. */
+final class ExportTemplate {
+    private ExportTemplate() {}
 
     /**
-     * Runs an agent until it has told its metrics.
+     * Runs an agent until it has exported its metrics.
      *
-     * @param knobs beside those that it needs to run
+     * @param settings additional configuration keys
      */
-    static ExportMetricsServiceRequest take(Path folder, Map<String, String> knobs) throws Exception {
-        BlockingQueue<byte[]> told = new LinkedBlockingQueue<>();
+    static ExportMetricsServiceRequest capture(Path directory, Map<String, String> settings) throws Exception {
+        BlockingQueue<byte[]> exports = new LinkedBlockingQueue<>();
         HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        receiver.createContext("/", exchange -> hear(exchange, told));
+        receiver.createContext("/", exchange -> receive(exchange, exports));
         receiver.start();
-        try (Program agent = agent(folder, receiver.getAddress().getPort(), knobs)) {
-            agent.await("an agent that tells of itself", () -> told.size() > 1);
-            told.clear(); // the next one has all that came with the start
-            agent.await("an agent that tells of itself", () -> !told.isEmpty());
-            return ExportMetricsServiceRequest.parseFrom(told.take());
+        try (Program agent = agent(directory, receiver.getAddress().getPort(), settings)) {
+            agent.await("a metrics export", () -> exports.size() > 1);
+            exports.clear(); // the next export has every series created at startup
+            agent.await("a metrics export", () -> !exports.isEmpty());
+            return ExportMetricsServiceRequest.parseFrom(exports.take());
         } finally {
             receiver.stop(0);
         }
     }
 
-    private static void hear(HttpExchange exchange, BlockingQueue<byte[]> told) throws IOException {
+    private static void receive(HttpExchange exchange, BlockingQueue<byte[]> exports) throws IOException {
         byte[] body = exchange.getRequestBody().readAllBytes();
         if (exchange.getRequestURI().getPath().equals("/v1/metrics")) {
-            told.add(body);
+            exports.add(body);
         }
         exchange.sendResponseHeaders(200, -1);
         exchange.close();
     }
 
-    /** One that leads a group, since leaders tell more than others. */
-    private static Program agent(Path folder, int receiver, Map<String, String> knobs) throws Exception {
+    /** Starts a group leader, because leaders export the most series. */
+    private static Program agent(Path directory, int receiver, Map<String, String> settings) throws Exception {
         String api = "127.0.0.1:" + Ports.free(1).getFirst();
         Map<String, String> environment = new HashMap<>();
-        ProcessSwarm.set(environment, "agent.name", "portrait");
+        ProcessSwarm.set(environment, "agent.name", "template");
         ProcessSwarm.set(environment, "agent.zone", "eu-west");
         ProcessSwarm.set(environment, "agent.bind", "127.0.0.1:0");
         ProcessSwarm.set(environment, "api.bind", api);
@@ -63,8 +63,8 @@ final class Portrait {
         ProcessSwarm.set(environment, "security.keys", Keyring.generate(new SecureRandom()));
         ProcessSwarm.set(environment, "telemetry.endpoint", "http://127.0.0.1:" + receiver);
         ProcessSwarm.set(environment, "telemetry.interval", "2s");
-        knobs.forEach((knob, value) -> ProcessSwarm.set(environment, knob, value));
-        Program agent = Program.start("portrait", folder, ProcessSwarm.command(), environment);
+        settings.forEach((key, value) -> ProcessSwarm.set(environment, key, value));
+        Program agent = Program.start("template", directory, ProcessSwarm.command(), environment);
         agent.awaitAnswer(URI.create("http://" + api + "/v1/version"));
         return agent;
     }

@@ -7,26 +7,26 @@ import io.opentelemetry.api.logs.Severity;
 import io.opentelemetry.context.Context;
 import java.util.concurrent.TimeUnit;
 
-/** Tells every {@link Change} that the registry has an event for as a log record. */
-final class Journal {
+/** Emits a log record for every {@link Change} that has an event in the registry. */
+final class ChangeLogger {
     private final Logger logger;
 
-    Journal(Logger logger) {
+    ChangeLogger(Logger logger) {
         this.logger = logger;
     }
 
-    /** Within {@code context}, so that an event has the span of its change where that one is recorded. */
-    void tell(long nowNanos, Event event, Context context) {
+    /** Emits in {@code context}, which links the log record to the change's span if that was sampled. */
+    void emit(long nowNanos, Event event, Context context) {
         Change change = Change.of(event);
         if (change == null || change.event() == null) {
             return;
         }
         change.event()
-                .begin(logger)
+                .builder(logger)
                 .setTimestamp(nowNanos, TimeUnit.NANOSECONDS)
                 .setSeverity(Severity.INFO)
                 .setContext(context)
-                .setAllAttributes(change.about())
+                .setAllAttributes(change.attributes())
                 .emit();
     }
 }

@@ -20,30 +20,30 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The program of an agent whose wall clock can be set and whose heap can be filled while it runs. A file says how; everything
- * else is the agent as users start it.
+ * Runs an ordinary agent whose wall clock can be shifted and whose heap can be filled at run time, through a control
+ * file.
  */
-public final class Afflictions {
-    private static final String FILE = "murmur.afflictions";
+public final class FaultInjector {
+    private static final String FILE = "murmur.faults";
     private static final Path CLOCKS = Path.of("io/murmur/sidecar/transport/MachineClocks$1.class");
     private static final int PIECE_BYTES = 64 << 10;
 
     private static final List<byte[]> BALLAST = new ArrayList<>();
     private static volatile long aheadMillis;
 
-    private Afflictions() {}
+    private FaultInjector() {}
 
     /**
-     * What is wrong with an agent's process.
+     * The faults to inject.
      *
-     * @param aheadMillis how far its wall clock is ahead
-     * @param heapPercent how much of its heap is in use, at least
+     * @param aheadMillis the wall clock's offset
+     * @param heapPercent the minimum heap usage
      */
     record State(long aheadMillis, int heapPercent) {
-        static final State WELL = new State(0, 0);
+        static final State HEALTHY = new State(0, 0);
 
         void write(Path file) throws IOException {
-            Path next = Files.writeString(file.resolveSibling("afflictions.next"), aheadMillis + " " + heapPercent);
+            Path next = Files.writeString(file.resolveSibling("faults.next"), aheadMillis + " " + heapPercent);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         }
 
@@ -55,40 +55,40 @@ public final class Afflictions {
 
     public static void main(String[] args) throws IOException {
         Path file = Path.of(System.getProperty(FILE));
-        suffer(State.read(file));
-        Thread.ofPlatform().daemon().name("afflictions").start(() -> follow(file));
+        apply(State.read(file));
+        Thread.ofPlatform().daemon().name("faults").start(() -> follow(file));
         Main.main(args);
     }
 
-    /** The option of a JVM that names the file. */
+    /** Returns the JVM option that sets the control file. */
     static String option(Path file) {
         return "-D" + FILE + "=" + file;
     }
 
-    /** Applies each state that the file holds from now on. */
+    /** Applies every change to the control file. */
     private static void follow(Path file) {
         try (WatchService changes = file.getFileSystem().newWatchService()) {
             Objects.requireNonNull(file.getParent()).register(changes, StandardWatchEventKinds.ENTRY_CREATE);
-            State now = State.WELL;
+            State now = State.HEALTHY;
             do {
                 State next = State.read(file);
                 if (!next.equals(now)) {
-                    suffer(next);
+                    apply(next);
                     now = next;
                 }
-            } while (anythingIsNew(changes));
+            } while (awaitChange(changes));
         } catch (IOException | InterruptedException theTestIsOver) {
-            // nothing changes from now on
+            // keep the current state
         }
     }
 
-    private static boolean anythingIsNew(WatchService changes) throws InterruptedException {
+    private static boolean awaitChange(WatchService changes) throws InterruptedException {
         WatchKey key = changes.take();
         key.pollEvents();
         return key.reset();
     }
 
-    private static void suffer(State state) {
+    private static void apply(State state) {
         aheadMillis = state.aheadMillis;
         BALLAST.clear();
         System.gc();
@@ -102,16 +102,16 @@ public final class Afflictions {
         }
     }
 
-    /** The wall clock of this process, as the agent reads it. */
+    /** Returns the shifted wall clock that the agent reads. */
     public static long wallMillis() {
         return System.currentTimeMillis() + aheadMillis;
     }
 
     /**
-     * Writes the class that reads the machine's clocks, changed so that it asks {@link #wallMillis}; in front of the class path it
-     * takes the place of the original.
+     * Writes a copy of the clock class that calls {@link #wallMillis}. At the front of the class path, it shadows the
+     * original.
      */
-    static void patchClocks(Path folder) throws IOException {
+    static void patchClocks(Path directory) throws IOException {
         byte[] original;
         try (var in = Main.class.getResourceAsStream("/" + CLOCKS)) {
             if (in == null) {
@@ -119,13 +119,13 @@ public final class Afflictions {
             }
             original = in.readAllBytes();
         }
-        Path changed = folder.resolve(CLOCKS);
-        Files.createDirectories(folder.resolve(CLOCKS).getParent());
+        Path changed = directory.resolve(CLOCKS);
+        Files.createDirectories(directory.resolve(CLOCKS).getParent());
         Files.write(changed, changed(original));
     }
 
     private static byte[] changed(byte[] original) throws IOException {
-        ClassDesc here = ClassDesc.of(Afflictions.class.getName());
+        ClassDesc here = ClassDesc.of(FaultInjector.class.getName());
         MethodTypeDesc reading = MethodTypeDesc.of(ConstantDescs.CD_long);
         int[] found = new int[1];
         ClassFile file = ClassFile.of();

@@ -12,26 +12,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent holds, and which members it knows.
+ * A snapshot of an agent's state size and membership view, for gauges.
  *
- * @param entries of the replicated state
- * @param bytes of those entries
- * @param members how many are believed to be in each status
- * @param dead the dead members that this agent names
- * @param group null in a flat swarm, and as long as the agent is a member of no group
+ * @param entries the number of entries in the replicated state
+ * @param bytes the size of those entries
+ * @param members the number of members in each status
+ * @param dead the dead members that this agent reports by name
+ * @param group null in a flat swarm, or while the agent has no group
  */
-public record Holdings(
+public record AgentSnapshot(
         int entries,
         long bytes,
         Map<Status, Integer> members,
         List<Member> dead,
         @Nullable Group group) {
-    /** The most dead members that are named. More of them at once are one trouble. */
+    /** The maximum number of dead members reported by name. More at once are a single incident. */
     public static final int DEAD_MAX = 10;
-    /** How many agents name the dead, beside the leader. A single one may itself be in trouble. */
-    private static final int WITNESSES = 3;
+    /** How many agents report dead members, besides the leader. A single reporter might itself have failed. */
+    private static final int REPORTERS = 3;
 
-    public Holdings {
+    public AgentSnapshot {
         members = Map.copyOf(members);
         dead = List.copyOf(dead);
     }
@@ -48,33 +48,33 @@ public record Holdings(
         }
     }
 
-    /** The term in which an agent leads a group. */
+    /** The term in which the agent leads a group. */
     public record Term(int level, long group, long term) {}
 
     /**
-     * Of an agent as it is seen from outside.
+     * Takes a snapshot from an agent's published views.
      *
-     * @param self its id
+     * @param self the agent's id
      * @param tree null in a flat swarm
-     * @param nowNanos on the clock of the agent
+     * @param nowNanos the time on the agent's clock
      */
-    public static Holdings of(long self, State state, Roster roster, @Nullable TreeView tree, long nowNanos) {
+    public static AgentSnapshot of(long self, State state, Roster roster, @Nullable TreeView tree, long nowNanos) {
         Map<Status, Integer> members = new EnumMap<>(Status.class);
         List<Member> dead = new ArrayList<>();
-        List<Long> witnesses = new ArrayList<>();
-        // in the order of ids
+        List<Long> reporters = new ArrayList<>();
+        // the roster iterates in id order
         roster.forEach(member -> {
             members.merge(member.status(), 1, Integer::sum);
             if (member.status() == Status.DEAD && dead.size() < DEAD_MAX) {
                 dead.add(member);
-            } else if (member.status().live() && witnesses.size() < WITNESSES) {
-                witnesses.add(member.id());
+            } else if (member.status().live() && reporters.size() < REPORTERS) {
+                reporters.add(member.id());
             }
         });
         Group group = tree == null ? null : group(tree, nowNanos);
         boolean leads = group != null && group.terms().stream().anyMatch(term -> term.level() == 0);
-        boolean names = leads || witnesses.contains(self);
-        return new Holdings(state.size(), state.bytes(), members, names ? dead : List.of(), group);
+        boolean reports = leads || reporters.contains(self);
+        return new AgentSnapshot(state.size(), state.bytes(), members, reports ? dead : List.of(), group);
     }
 
     private static @Nullable Group group(TreeView tree, long nowNanos) {
@@ -83,8 +83,8 @@ public record Holdings(
         }
         TreeView.GroupView own = tree.memberships().getFirst();
         List<Term> terms = tree.memberships().stream()
-                .filter(seat -> seat.acts(nowNanos))
-                .map(seat -> new Term(seat.level(), seat.group(), seat.term()))
+                .filter(membership -> membership.acts(nowNanos))
+                .map(membership -> new Term(membership.level(), membership.group(), membership.term()))
                 .toList();
         return new Group(own.group(), own.led(), terms);
     }

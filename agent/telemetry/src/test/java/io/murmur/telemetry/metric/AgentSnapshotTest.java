@@ -20,8 +20,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Few members report a death, but enough of them. */
-public class HoldingsTest {
+/** Only a few members report a death, but more than one. */
+public class AgentSnapshotTest {
     private static final long GROUP = 77;
     private static final long LEASE_ENDS = 1_000;
 
@@ -29,7 +29,7 @@ public class HoldingsTest {
         return new Member(id, EventSamples.ADDRESS, 0, status, "agent-" + id);
     }
 
-    /** Members from 1 on, of which these are dead. */
+    /** Returns members 1 to {@code size}, with the given ids dead. */
     private static Roster roster(int size, List<Long> dead) {
         return Roster.of(LongStream.rangeClosed(1, size)
                 .mapToObj(id -> member(id, dead.contains(id) ? Status.DEAD : Status.ALIVE))
@@ -37,16 +37,16 @@ public class HoldingsTest {
     }
 
     private static TreeView leading(long leaseEnds) {
-        TreeView.GroupView seat = new TreeView.GroupView(
+        TreeView.GroupView membership = new TreeView.GroupView(
                 0, GROUP, ElectionState.LEADER, 5, 6, true, leaseEnds, Ids.NONE, 6, Summary.NONE);
-        return new TreeView(KnownTree.NONE, List.of(seat), 0);
+        return new TreeView(KnownTree.NONE, List.of(membership), 0);
     }
 
-    private static Holdings of(long self, Roster roster, @Nullable TreeView tree, long now) {
-        return Holdings.of(self, State.empty(Limits.DEFAULT), roster, tree, now);
+    private static AgentSnapshot of(long self, Roster roster, @Nullable TreeView tree, long now) {
+        return AgentSnapshot.of(self, State.empty(Limits.DEFAULT), roster, tree, now);
     }
 
-    private static List<Long> witnesses(Roster roster) {
+    private static List<Long> reporters(Roster roster) {
         List<Long> named = new ArrayList<>();
         for (long self = 1; self <= roster.size(); self++) {
             if (!of(self, roster, null, 0).dead().isEmpty()) {
@@ -57,31 +57,31 @@ public class HoldingsTest {
     }
 
     @Test
-    void theThreeLiveMembersWithTheLeastIdsNameTheDead() {
-        assertEquals(List.of(2L, 3L, 5L), witnesses(roster(7, List.of(1L, 4L))));
-        assertEquals(List.of(), witnesses(roster(7, List.of())));
+    void theThreeLiveMembersWithTheLowestIdsReportTheDead() {
+        assertEquals(List.of(2L, 3L, 5L), reporters(roster(7, List.of(1L, 4L))));
+        assertEquals(List.of(), reporters(roster(7, List.of())));
     }
 
     @Test
-    void aLeaderNamesTheDeadWhateverItsIdAsLongAsItsLeaseRuns() {
+    void aLeaderReportsTheDeadWhileItsLeaseIsValid() {
         Roster roster = roster(6, List.of(2L));
-        Holdings leads = of(6, roster, leading(LEASE_ENDS), LEASE_ENDS - 1);
+        AgentSnapshot leads = of(6, roster, leading(LEASE_ENDS), LEASE_ENDS - 1);
         assertEquals(List.of(member(2, Status.DEAD)), leads.dead());
-        assertEquals(new Holdings.Group(GROUP, true, List.of(new Holdings.Term(0, GROUP, 5))), leads.group());
+        assertEquals(new AgentSnapshot.Group(GROUP, true, List.of(new AgentSnapshot.Term(0, GROUP, 5))), leads.group());
 
-        Holdings after = of(6, roster, leading(LEASE_ENDS), LEASE_ENDS);
+        AgentSnapshot after = of(6, roster, leading(LEASE_ENDS), LEASE_ENDS);
         assertEquals(List.of(), after.dead());
-        assertEquals(new Holdings.Group(GROUP, true, List.of()), after.group());
+        assertEquals(new AgentSnapshot.Group(GROUP, true, List.of()), after.group());
     }
 
     @Test
-    void ofManyDeadTenAreNamedAndAllAreCounted() {
+    void namesAtMostTenDeadMembersButCountsAll() {
         Roster roster = roster(40, LongStream.rangeClosed(10, 39).boxed().toList());
-        Holdings held = of(1, roster, null, 0);
+        AgentSnapshot snapshot = of(1, roster, null, 0);
         assertEquals(
                 LongStream.rangeClosed(10, 19).boxed().toList(),
-                held.dead().stream().map(Member::id).toList());
-        assertEquals(30, held.members().get(Status.DEAD));
-        assertNull(held.group());
+                snapshot.dead().stream().map(Member::id).toList());
+        assertEquals(30, snapshot.members().get(Status.DEAD));
+        assertNull(snapshot.group());
     }
 }

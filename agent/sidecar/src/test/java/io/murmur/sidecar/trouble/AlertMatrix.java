@@ -1,24 +1,24 @@
 package io.murmur.sidecar.trouble;
 
 import io.murmur.sidecar.security.Keyring;
+import io.murmur.sidecar.trouble.Layout.AgentSpec;
 import io.murmur.sidecar.trouble.Row.Step;
-import io.murmur.sidecar.trouble.Setting.Place;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** All rows: what can happen to a swarm, and what its operator is told then. */
-final class Matrix {
+/** The failures that a swarm can suffer, and the alerts that each must raise. */
+final class AlertMatrix {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String[] FOUR = {"ada", "ben", "dan", "eve"};
     private static final String[] HALF = {"dan", "eve"};
-    private static final Setting FLAT = Setting.flat(FOUR);
+    private static final Layout FLAT = Layout.flat(FOUR);
     /** More than half of {@code gossip.driftMax}. */
     private static final int AHEAD_MILLIS = 8_000;
 
     private static final int HEAP_PERCENT = 92;
-    /** More than the heap of an agent has room for. */
+    /** Enough to exceed an agent's memory for entries. */
     private static final int ENTRIES = 1_500;
 
     private static final int VALUE_BYTES = 12_000;
@@ -27,125 +27,132 @@ final class Matrix {
             Row.of(
                             "killed",
                             FLAT,
-                            scene -> scene.machine("eve").agent().kill(),
-                            scene -> scene.machine("eve").start())
+                            deployment -> deployment.machine("eve").agent().kill(),
+                            deployment -> deployment.machine("eve").start())
                     .fires("MurmurMembersDead", SOON, "eve", "south", "orchard"),
             Row.of(
                             "frozen",
                             FLAT,
-                            scene -> scene.machine("eve").freeze(),
-                            scene -> scene.machine("eve").thaw())
+                            deployment -> deployment.machine("eve").freeze(),
+                            deployment -> deployment.machine("eve").thaw())
                     .fires("MurmurMembersDead", SOON, "eve", "south", "orchard"),
             Row.of(
                             "replaced",
                             FLAT,
-                            scene -> scene.machine("eve").agent().kill(),
-                            scene -> scene.machine("eve").replace())
+                            deployment -> deployment.machine("eve").agent().kill(),
+                            deployment -> deployment.machine("eve").replace())
                     .fires("MurmurMembersDead", SOON, "eve", "south", "orchard"),
             Row.of(
                             "parted evenly",
                             FLAT,
-                            scene -> scene.part(List.of("ada", "ben"), List.of("dan", "eve")),
-                            Scene::heal)
+                            deployment -> deployment.partition(List.of("ada", "ben"), List.of("dan", "eve")),
+                            Deployment::heal)
                     .fires("MurmurMembersParted", SOON, "ada", "ben", "dan", "eve", "north", "south", "orchard"),
             Row.of(
                             "parted unevenly",
                             FLAT,
-                            scene -> scene.part(List.of("ada", "ben", "dan"), List.of("eve")),
-                            Scene::heal)
+                            deployment -> deployment.partition(List.of("ada", "ben", "dan"), List.of("eve")),
+                            Deployment::heal)
                     .fires("MurmurMembersParted", SOON, "eve", "south", "orchard")
                     .mayFire("MurmurMembershipDisagrees"),
             Row.of(
                             "wrong clock",
                             FLAT,
-                            scene -> scene.machine("eve").afflict(AHEAD_MILLIS, 0),
-                            scene -> scene.machine("eve").afflict(0, 0))
+                            deployment -> deployment.machine("eve").injectFaults(AHEAD_MILLIS, 0),
+                            deployment -> deployment.machine("eve").injectFaults(0, 0))
                     .fires("MurmurClockWrong", SOON, "eve", "south", "orchard"),
             Row.of(
                             "full disk",
                             FLAT,
-                            Matrix::fillDisk,
-                            scene -> scene.machine(Setting.ON_SMALL_DISK).clearDisk())
+                            AlertMatrix::fillDisk,
+                            deployment ->
+                                    deployment.machine(Layout.ON_SMALL_DISK).clearDisk())
                     .onSmallDisk()
-                    .fires("MurmurStoreFails", SOON, Setting.ON_SMALL_DISK, "north", "orchard"),
+                    .fires("MurmurStoreFails", SOON, Layout.ON_SMALL_DISK, "north", "orchard"),
             Row.of(
                             "full memory",
                             FLAT,
-                            scene -> scene.machine("dan").afflict(0, HEAP_PERCENT),
-                            scene -> scene.machine("dan").afflict(0, 0))
+                            deployment -> deployment.machine("dan").injectFaults(0, HEAP_PERCENT),
+                            deployment -> deployment.machine("dan").injectFaults(0, 0))
                     .fires("MurmurHeapFull", SOON, "dan", "south", "orchard")
-                    // it collects garbage for so long that others count it as dead at times
+                    // long GC pauses sometimes get it declared dead
                     .mayFire("MurmurMembersParted", "MurmurAgentSlow"),
-            Row.of("flood of writes", FLAT, scene -> write(scene.machine("ada"), ENTRIES), Matrix::delete)
+            Row.of(
+                            "flood of writes",
+                            FLAT,
+                            deployment -> write(deployment.machine("ada"), ENTRIES),
+                            AlertMatrix::delete)
                     .fires("MurmurStateFull", SOON, "ada", "north", "orchard"),
-            Row.of("Collector away", FLAT, Scene::stopCollector, Scene::startCollector)
+            Row.of("Collector away", FLAT, Deployment::stopCollector, Deployment::startCollector)
                     .fires("MurmurTargetAway", SOON),
             Row.of(
                             "wrong key",
                             FLAT,
-                            Matrix::addStranger,
-                            scene -> scene.machine("fay").agent().end())
+                            AlertMatrix::joinWithWrongKey,
+                            deployment -> deployment.machine("fay").agent().end())
                     .fires("MurmurSeedsSilent", SOON, "fay", "south", "orchard")
                     .fires("MurmurKeyDiffers", SOON, "ada", "north", "orchard"),
             Row.of(
                             "all agents gone",
                             FLAT,
-                            scene -> scene.each(FOUR, machine -> machine.agent().kill()),
-                            scene -> scene.startAgain(FOUR))
+                            deployment -> deployment.each(
+                                    FOUR, machine -> machine.agent().kill()),
+                            deployment -> deployment.restart(FOUR))
                     .fires("MurmurNothingTold", SOON),
             Row.of(
                             "no leader",
-                            Setting.led(FOUR),
-                            scene -> scene.each(HALF, machine -> machine.agent().kill()),
-                            scene -> scene.startAgain(HALF))
+                            Layout.hierarchical(FOUR),
+                            deployment -> deployment.each(
+                                    HALF, machine -> machine.agent().kill()),
+                            deployment -> deployment.restart(HALF))
                     .fires("MurmurNoLeader", SOON, "orchard")
                     .fires("MurmurMembersDead", SOON, "dan", "eve", "south", "orchard"),
             Row.of(
                             "target away",
-                            Setting.flat(FOUR).direct(),
-                            scene -> scene.machine("eve").freeze(),
-                            scene -> scene.machine("eve").thaw())
+                            Layout.flat(FOUR).direct(),
+                            deployment -> deployment.machine("eve").freeze(),
+                            deployment -> deployment.machine("eve").thaw())
                     .fires("MurmurTargetAway", SOON)
                     .fires("MurmurMembersDead", SOON, "eve", "south", "orchard"));
 
-    /** Nothing fires in any of these. */
+    /** No alert may fire in these. */
     static final List<Row> HEALTHY = List.of(
             Row.of("healthy and flat", FLAT, Step.NONE, Step.NONE),
-            Row.of("healthy, without a Collector", Setting.flat(FOUR).direct(), Step.NONE, Step.NONE),
+            Row.of("healthy, without a Collector", Layout.flat(FOUR).direct(), Step.NONE, Step.NONE),
             Row.of("healthy in groups", groups(), Step.NONE, Step.NONE),
             Row.of(
                     "two healthy swarms at one Collector",
-                    Setting.flat("ada", "ben", "cleo").beside("meadow", "dan", "eve"),
+                    Layout.flat("ada", "ben", "cleo").withSwarm("meadow", "dan", "eve"),
                     Step.NONE,
                     Step.NONE),
             Row.of(
                     "agents join and leave",
                     FLAT,
-                    scene -> {
-                        scene.join(new Place("fay", "south", "orchard"));
-                        scene.machine("eve").agent().end();
+                    deployment -> {
+                        deployment.join(new AgentSpec("fay", "south", "orchard"));
+                        deployment.machine("eve").agent().end();
                     },
                     Step.NONE));
 
-    private Matrix() {}
+    private AlertMatrix() {}
 
-    private static Setting groups() {
-        return Setting.led("ada", "ben", "cleo", "dan", "eve", "fay")
+    private static Layout groups() {
+        return Layout.hierarchical("ada", "ben", "cleo", "dan", "eve", "fay")
                 .with("tree.groupMax", "4")
                 .with("tree.groupMin", "2");
     }
 
-    private static void addStranger(Scene scene) throws Exception {
-        scene.join(new Place("fay", "south", "orchard"), Keyring.generate(new SecureRandom()));
+    private static void joinWithWrongKey(Deployment deployment) throws Exception {
+        deployment.join(new AgentSpec("fay", "south", "orchard"), Keyring.generate(new SecureRandom()));
     }
 
-    private static void fillDisk(Scene scene) throws Exception {
-        Machine machine = scene.machine(Setting.ON_SMALL_DISK);
+    private static void fillDisk(Deployment deployment) throws Exception {
+        Machine machine = deployment.machine(Layout.ON_SMALL_DISK);
         machine.fillDisk();
         write(machine, 1);
     }
 
-    /** Writes so many long values; those that an agent refuses are not counted. */
+    /** Writes {@code count} large values, ignoring rejections. */
     private static void write(Machine machine, int count) throws Exception {
         byte[] value = new byte[VALUE_BYTES];
         for (int i : IntStream.range(0, count).toArray()) {
@@ -153,9 +160,9 @@ final class Matrix {
         }
     }
 
-    private static void delete(Scene scene) throws Exception {
+    private static void delete(Deployment deployment) throws Exception {
         for (int i : IntStream.range(0, ENTRIES).toArray()) {
-            scene.machine("ada").delete("key-" + i);
+            deployment.machine("ada").delete("key-" + i);
         }
     }
 }

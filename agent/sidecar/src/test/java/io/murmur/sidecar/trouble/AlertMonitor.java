@@ -11,23 +11,22 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Looks at the alerts of a Prometheus again and again, and remembers when each fired first. */
-final class Watch {
-    private static final Duration LOOK = Duration.ofMillis(100);
+/** Polls Prometheus's alerts and remembers when each first fired. */
+final class AlertMonitor {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final Prometheus prometheus;
-    private final long beganNanos = System.nanoTime();
+    private final long startNanos = System.nanoTime();
     private final Map<String, Long> firstNanos = new LinkedHashMap<>();
     private final Map<String, Set<String>> texts = new LinkedHashMap<>();
     private List<String> firing = List.of();
     private boolean quiet;
 
-    Watch(Prometheus prometheus) {
+    AlertMonitor(Prometheus prometheus) {
         this.prometheus = prometheus;
     }
 
-    /** Takes one look. */
-    void look() throws Exception {
+    void poll() throws Exception {
         List<String> now = new ArrayList<>();
         JsonNode alerts = prometheus.get("/api/v1/alerts").get("alerts");
         quiet = alerts.isEmpty();
@@ -43,37 +42,37 @@ final class Watch {
         firing = now;
     }
 
-    /** Lets some time pass until the next look; false if Prometheus has ended. */
-    boolean waits() throws InterruptedException {
-        return !prometheus.program().endsWithin(LOOK);
+    /** Waits one poll interval. Returns false if Prometheus has exited. */
+    boolean pause() throws InterruptedException {
+        return !prometheus.program().endsWithin(POLL_INTERVAL);
     }
 
-    /** The names of those that fire now. */
+    /** Returns the names of the alerts that are firing. */
     List<String> firing() {
         return firing;
     }
 
-    /** Whether none fires, nor will soon. */
+    /** Returns whether no alert is firing or pending. */
     boolean quiet() {
         return quiet;
     }
 
-    /** The names of all that fired. */
+    /** Returns the names of all alerts that have fired. */
     Set<String> fired() {
         return texts.keySet();
     }
 
-    /** All that an alert's summary said. */
+    /** Returns every summary that an alert has had. */
     String text(String alert) {
         return texts.getOrDefault(alert, Set.of()).stream().collect(Collectors.joining(" / "));
     }
 
-    /** From the beginning of the watch to when an alert fired first. */
+    /** Returns the time from this monitor's creation until an alert first fired. */
     Duration after(String alert) {
-        return Duration.ofNanos(firstNanos.getOrDefault(alert, beganNanos) - beganNanos);
+        return Duration.ofNanos(firstNanos.getOrDefault(alert, startNanos) - startNanos);
     }
 
     Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - beganNanos);
+        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 }

@@ -2,8 +2,7 @@ package io.murmur.sidecar.telemetry;
 
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
-import io.murmur.schema.MurmurSchema;
-import io.murmur.telemetry.vocabulary.Build;
+import io.murmur.telemetry.vocabulary.Instrumentation;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.BatchCallback;
@@ -16,28 +15,25 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * What of the JVM belongs to the basic metrics: how full the pool of its heap is in which objects stay, after a collection. The
- * other pools are empty then, and a heap that is full would look half empty with them.
+ * The JVM metrics of the basic set: the old generation's usage after a collection, and its limit. The other pools are
+ * empty at that point, so including them would make a full heap look half empty.
  */
-final class Heap implements AutoCloseable {
+final class HeapGauges implements AutoCloseable {
     private final Optional<MemoryPoolMXBean> pool = ManagementFactory.getMemoryPoolMXBeans().stream()
             .filter(each -> each.getType() == MemoryType.HEAP && each.getCollectionUsage() != null)
             .max(Comparator.comparingLong(each -> each.getUsage().getMax()));
     private final BatchCallback callback;
 
-    Heap(OpenTelemetry openTelemetry) {
-        Meter meter = openTelemetry
-                .getMeterProvider()
-                .meterBuilder(Build.SCOPE)
-                .setSchemaUrl(MurmurSchema.URL)
-                .build();
+    HeapGauges(OpenTelemetry openTelemetry) {
+        Meter meter = Instrumentation.meter(openTelemetry);
         ObservableLongMeasurement used =
                 MurmurMetrics.jvmMemoryUsedAfterLastGc(meter).buildObserver();
         ObservableLongMeasurement limit = MurmurMetrics.jvmMemoryLimit(meter).buildObserver();
-        callback = meter.batchCallback(() -> pool.ifPresent(old -> tell(old, used, limit)), used, limit);
+        callback = meter.batchCallback(() -> pool.ifPresent(old -> observe(old, used, limit)), used, limit);
     }
 
-    private static void tell(MemoryPoolMXBean pool, ObservableLongMeasurement used, ObservableLongMeasurement limit) {
+    private static void observe(
+            MemoryPoolMXBean pool, ObservableLongMeasurement used, ObservableLongMeasurement limit) {
         Attributes series = Attributes.of(
                 MurmurAttributes.JVM_MEMORY_TYPE, "heap", MurmurAttributes.JVM_MEMORY_POOL_NAME, pool.getName());
         used.record(pool.getCollectionUsage().getUsed(), series);

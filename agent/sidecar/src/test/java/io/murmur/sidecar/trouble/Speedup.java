@@ -11,25 +11,22 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * How many times faster than at the users' everything goes that has a time constant: scrapes, exports, the rules' windows and
- * how long something must be so before an alert fires.
- */
-record Pace(int factor) {
-    /** With the constants that users have. */
-    static final Pace USERS = new Pace(1);
+/** The factor by which a test shortens scrape and export intervals, rule windows and pending periods. */
+record Speedup(int factor) {
+    /** The shipped intervals. */
+    static final Speedup NONE = new Speedup(1);
 
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
-    /** A duration in an expression, and no part of a name. */
+    /** Matches a duration in an expression, but not inside a name. */
     private static final Pattern DURATION = Pattern.compile("(?<![\\w.])(?:\\d+(?:ms|[smhdw]))+(?!\\w)");
 
     private static final Pattern PART = Pattern.compile("(\\d+)(ms|[smhdw])");
 
-    Duration of(Duration users) {
-        return users.dividedBy(factor);
+    Duration of(Duration shipped) {
+        return shipped.dividedBy(factor);
     }
 
-    /** A text with all of its durations divided. */
+    /** Returns the text with every duration shortened. */
     String of(String text) {
         return DURATION.matcher(text)
                 .replaceAll(found -> of(parsed(found.group())).toMillis() + "ms");
@@ -52,9 +49,9 @@ record Pace(int factor) {
         return sum;
     }
 
-    /** Writes the users' rules at this pace. */
-    Path rules(Path users, Path folder) throws IOException {
-        JsonNode all = YAML.readTree(users.toFile());
+    /** Writes a copy of the shipped rules with shortened durations. */
+    Path rules(Path shipped, Path directory) throws IOException {
+        JsonNode all = YAML.readTree(shipped.toFile());
         for (JsonNode group : all.get("groups")) {
             divide((ObjectNode) group, "interval");
             for (JsonNode rule : group.get("rules")) {
@@ -63,7 +60,7 @@ record Pace(int factor) {
                 divide((ObjectNode) rule, "keep_firing_for");
             }
         }
-        File file = folder.resolve("rules.yaml").toFile();
+        File file = directory.resolve("rules.yaml").toFile();
         YAML.writeValue(file, all);
         return file.toPath();
     }

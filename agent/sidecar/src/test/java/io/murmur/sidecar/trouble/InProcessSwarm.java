@@ -1,0 +1,57 @@
+package io.murmur.sidecar.trouble;
+
+import io.murmur.config.Config;
+import io.murmur.config.ConfigDuration;
+import io.murmur.config.HostPort;
+import io.murmur.config.TelemetryConfig;
+import io.murmur.sidecar.testing.TestSwarm;
+
+/**
+ * A hierarchical swarm that is too large for one process per agent, so it runs in this JVM. Its agents have no API, and
+ * default settings otherwise.
+ */
+final class InProcessSwarm implements AutoCloseable {
+    static final String SWARM = "crowd";
+
+    private static final String[] ZONES = {"north", "south", "west"};
+    private static final HostPort ANY = new HostPort("127.0.0.1", 0);
+
+    private final TestSwarm swarm = new TestSwarm();
+
+    /**
+     * Starts the agents, with the first as the seed.
+     *
+     * @param collector the OTLP endpoint
+     */
+    InProcessSwarm(int size, String collector) {
+        Config.Api api = Config.DEFAULT.api();
+        Config config = Config.DEFAULT
+                .with(new Config.Swarm(SWARM, Config.Topology.HIERARCHICAL))
+                .with(new Config.Api(false, ANY, false, api.bodyMax(), api.writeWait(), 1, 0, api.heartbeat()))
+                .with(new TelemetryConfig(collector, ConfigDuration.parse("10s"), "", "", .01, 1, 10, 8));
+        try {
+            for (int i = 0; i < size; i++) {
+                Config.Agent agent = new Config.Agent(
+                        "agent-" + i,
+                        ZONES[i % ZONES.length],
+                        ANY,
+                        "",
+                        swarm.config("{}").agent().join(),
+                        config.agent().leave());
+                swarm.start(config.with(agent));
+            }
+        } catch (RuntimeException | AssertionError e) {
+            close();
+            throw e;
+        }
+    }
+
+    int size() {
+        return swarm.agents().size();
+    }
+
+    @Override
+    public void close() {
+        swarm.close();
+    }
+}
