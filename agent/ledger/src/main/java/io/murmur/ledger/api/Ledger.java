@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Linearizable keys, locks and state machines, as one agent offers them. Any agent takes any request.
+ * Linearizable keys, locks and state machines. Any agent accepts any request.
  *
- * <p>No method blocks. A future fails with a {@link LedgerException}. Futures complete on the ledger's own threads, so
- * what is chained to them must not block. The ledger repeats a request until its deadline, and applies it once at most.
+ * <p>No method blocks. Futures fail with a {@link LedgerException}. They complete on the ledger's own threads, so
+ * dependent actions must not block. The ledger retries a request until its deadline, and applies it at most once.
  */
 public interface Ledger {
 
-    /** Returns a view whose requests have another deadline, of at most {@link LedgerLimits#DEADLINE_MAX}. */
+    /** Returns a view with a different request timeout, capped at {@link LedgerLimits#DEADLINE_MAX}. */
     Ledger within(Duration deadline);
 
     /** Returns a view whose requests carry a W3C {@code traceparent} to every replica that applies them. */
     Ledger traced(String traceparent);
 
-    /** Takes all steps at one moment, or none, whatever their shards. A step sees the effects of those before it. */
+    /** Applies all steps atomically, across any shards. Each step sees the effects of the earlier ones. */
     CompletableFuture<LedgerResult> transact(List<LedgerStep> steps);
 
     /** Reads a key. The version of a missing key is 0. */
@@ -33,28 +33,28 @@ public interface Ledger {
                 .thenApply(result -> result.last().version());
     }
 
-    /** Writes a key if it has this version. Version 0 asks that the key is missing. */
+    /** Writes a key if it has the given version. Version 0 requires that the key is missing. */
     default CompletableFuture<LedgerResult> cas(String key, long version, Bytes value) {
         return transact(List.of(new LedgerStep.ExpectVersion(key, version), new LedgerStep.Put(key, value)));
     }
 
-    /** Deletes a key, and returns whether it was there. */
+    /** Deletes a key, and returns whether it existed. */
     default CompletableFuture<Boolean> delete(String key) {
         return transact(List.of(new LedgerStep.Delete(key)))
                 .thenApply(result -> result.last().exists());
     }
 
     /**
-     * Lists keys in order. Each shard is read at a moment of its own.
+     * Lists keys in order. The shards are not read at the same instant.
      *
-     * @param after the last key of the page before, or empty
+     * @param after the last key of the previous page, or empty
      */
     CompletableFuture<LedgerPage> list(String prefix, String after, int limit);
 
     /**
-     * Follows the keys with a prefix.
+     * Watches the keys with a prefix.
      *
-     * @param cursor that of a change, a page or a watch to go on after, or empty to begin now
+     * @param cursor the cursor of a change, page or watch to resume after, or empty to start now
      */
     CompletableFuture<LedgerWatch> watch(String prefix, String cursor);
 
@@ -66,19 +66,19 @@ public interface Ledger {
     /**
      * Opens a session and returns its id. It expires if it is not renewed in time.
      *
-     * @param lockDelay whether it keeps its locks until it expires when it is {@linkplain #revokeSession revoked}
+     * @param lockDelay whether a {@linkplain #revokeSession revoked} session holds its locks until it expires
      */
     CompletableFuture<Long> openSession(Duration ttl, boolean lockDelay);
 
-    /** Gives a session its whole time to live again. Fails with {@code NO_SESSION} if it has ended. */
+    /** Resets a session's TTL. Fails with {@code NO_SESSION} if the session is closed, expired or revoked. */
     CompletableFuture<LedgerSession> renewSession(long session);
 
-    /** Ends a session and releases its locks. Returns whether it was open. */
+    /** Closes a session and releases its locks. Returns whether it was open. */
     CompletableFuture<Boolean> closeSession(long session);
 
     /**
-     * Ends a session whose holder may still be at work, and returns whether it was open. With a lock delay it can no longer be
-     * renewed, and stays open until it expires or is closed. Without one it is closed at once.
+     * Revokes a session whose holder may still be running, and returns whether it was open. A session with a lock delay
+     * can no longer be renewed, but stays open until it expires or is closed. Any other is closed immediately.
      */
     CompletableFuture<Boolean> revokeSession(long session);
 
@@ -86,16 +86,16 @@ public interface Ledger {
     CompletableFuture<List<LedgerSession>> sessions();
 
     /**
-     * Takes a permit of a lock. Waiting sessions are served in order. A holder that asks again keeps its token.
-     * Cancelling the future ends the wait.
+     * Acquires a permit of a lock. Waiters are served in order. A holder that acquires again retains its token.
+     * Cancelling the future stops the wait.
      *
      * @param permits 1 for a lock or a leader key, more for a semaphore; all users of a name must agree
-     * @param value what others read of the holder, such as a leader's address
-     * @return the lock afterwards; {@link LedgerLock#token} tells whether the session holds it
+     * @param value data that the holder publishes, such as a leader's address
+     * @return the resulting state of the lock; use {@link LedgerLock#token} to check whether the session holds it
      */
     CompletableFuture<LedgerLock> acquire(String name, long session, int permits, Bytes value, Duration wait);
 
-    /** Gives a permit back. Returns whether the session held one. */
+    /** Releases a permit. Returns whether the session held one. */
     CompletableFuture<Boolean> release(String name, long session);
 
     /** Reads the holders of a lock. */
@@ -106,10 +106,10 @@ public interface Ledger {
 
     /**
      * Proves that a key was written with a version, even if it has changed since. Fails with {@code COMPACTED} if the
-     * shard keeps no such write.
+     * shard's history has no such write.
      */
     CompletableFuture<LedgerProof> prove(String key, long version);
 
-    /** Returns what this agent knows now, without asking another. */
+    /** Returns this agent's local view, without contacting other agents. */
     LedgerStatus status();
 }

@@ -2,24 +2,24 @@ package io.murmur.ledger.api;
 
 import static java.util.Objects.requireNonNull;
 
-/** A request that failed. Only after {@link Reason#OUTCOME_UNKNOWN} may it have had an effect. */
+/** A failed request. It had no effect unless the reason is {@link Reason#OUTCOME_UNKNOWN}. */
 public final class LedgerException extends RuntimeException {
 
     /** Why a request failed. The order is part of the format. */
     public enum Reason {
-        /** The request is malformed, or beyond a limit. */
+        /** The request is malformed or exceeds a limit. */
         INVALID,
-        /** No leader took the request before its deadline. */
+        /** No leader accepted the request before its deadline. */
         UNAVAILABLE,
-        /** The write was sent and not answered. It may have been applied, or may still be. */
+        /** The write was sent, but no response arrived. It may have been applied, or may still be. */
         OUTCOME_UNKNOWN,
-        /** Too many requests wait, or transactions held a key until the deadline. */
+        /** Too many requests are queued, or transactions held a key until the deadline. */
         BUSY,
-        /** The shard holds as much as it may. */
+        /** The shard is at capacity. */
         FULL,
-        /** The session has ended. */
+        /** The session is closed, expired or revoked. */
         NO_SESSION,
-        /** The changes after a cursor are no longer kept. */
+        /** The changes after a cursor have been discarded. */
         COMPACTED
     }
 
@@ -30,7 +30,7 @@ public final class LedgerException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** Returns the ledger's error inside what a future threw. Any other error leaves the outcome unknown. */
+    /** Extracts the ledger's error from a future's failure. Any other error maps to {@code OUTCOME_UNKNOWN}. */
     public static LedgerException of(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof LedgerException known) {

@@ -2,12 +2,12 @@ package io.murmur.ledger.api;
 
 import java.time.Duration;
 
-/** The bounds of requests. Replicas must agree on them, so they are no settings. */
+/** Request limits. They are not configurable, because all replicas must agree on them. */
 public final class LedgerLimits {
     public static final int KEY_BYTES_MAX = 1024;
     public static final int VALUE_BYTES_MAX = 256 << 10;
 
-    /** The most that a transaction carries, and the most that it reads or writes in one shard. */
+    /** The maximum size of a transaction, and of what it reads or writes in one shard. */
     public static final int TRANSACTION_BYTES_MAX = 1 << 20;
 
     public static final int STEPS_MAX = 128;

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  */
 public record LedgerLock(String name, int permits, List<Holder> holders, int waiting) {
 
-    /** A session with a permit. Its fencing token is higher than every token given before. */
+    /** A session that holds a permit. Its fencing token is higher than every token issued before. */
     public record Holder(long session, String owner, long token, Bytes value) {}
 
     /** Returns the fencing token of a session, if that session holds a permit. */

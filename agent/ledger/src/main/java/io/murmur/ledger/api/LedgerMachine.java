@@ -3,11 +3,11 @@ package io.murmur.ledger.api;
 import io.murmur.protocol.wire.Bytes;
 
 /**
- * A state machine of one's own. Its state is divided into partitions, which are spread over the shards like keys.
+ * A user-defined state machine. Its state is divided into partitions, which are spread over the shards like keys.
  *
- * <p>A machine keeps all its state in the records that it is handed. So the ledger can take snapshots of it, move it,
- * and undo a command whose transaction fails. Every replica runs every command: the answer and the writes must depend
- * on the arguments alone. Several shards call one instance at the same time.
+ * <p>A machine must store all its state in the records passed to it, so that the ledger can snapshot it, move it, and
+ * roll back a command whose transaction aborts. Every replica runs every command: the result and the writes must depend
+ * only on the arguments. Several shards call the same instance concurrently.
  */
 public interface LedgerMachine {
 
@@ -15,8 +15,8 @@ public interface LedgerMachine {
     String name();
 
     /**
-     * Runs a command and returns its answer. Any {@link RuntimeException} refuses the whole transaction. The message
-     * of an {@link IllegalArgumentException} becomes the reason.
+     * Runs a command and returns its result. Any {@link RuntimeException} aborts the transaction. The message of an
+     * {@link IllegalArgumentException} becomes the reason.
      */
     Bytes apply(Bytes command, PartitionRecords records);
 }

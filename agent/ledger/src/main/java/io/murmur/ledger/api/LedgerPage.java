@@ -3,9 +3,9 @@ package io.murmur.ledger.api;
 import java.util.List;
 
 /**
- * Keys in order.
+ * A page of keys, in order.
  *
- * @param more whether further keys follow
- * @param cursor where a watch begins that misses no later change
+ * @param more whether more keys follow
+ * @param cursor a watch that starts here misses no later change
  */
 public record LedgerPage(List<LedgerValue> values, boolean more, String cursor) {}

@@ -3,7 +3,7 @@ package io.murmur.ledger.api;
 import io.murmur.protocol.wire.Bytes;
 
 /**
- * Shows that a key had a value, or was missing, under a root. {@code KeyTree.verifies} checks it.
+ * Proves that a key had a value, or was missing, under a root. {@code KeyTree.verifies} checks it.
  *
  * @param path the encoded Merkle path
  */

@@ -3,11 +3,11 @@ package io.murmur.ledger.api;
 import java.util.List;
 
 /**
- * How a transaction ended.
+ * The outcome of a transaction.
  *
- * @param refusedStep the index of a step that refused, or -1 if the transaction is committed
- * @param reason why that step refused, or empty
- * @param values one for each step if committed; otherwise only what the refusing step found
+ * @param refusedStep the index of the step that failed, or -1 if the transaction committed
+ * @param reason why that step failed, or empty
+ * @param values one for each step if committed; otherwise only the value that the failed step read
  */
 public record LedgerResult(int refusedStep, String reason, List<LedgerValue> values) {
 
@@ -19,7 +19,7 @@ public record LedgerResult(int refusedStep, String reason, List<LedgerValue> val
         return refusedStep < 0;
     }
 
-    /** Returns the value of the last step, or of the one that refused. */
+    /** Returns the value of the last step, or of the step that failed. */
     public LedgerValue last() {
         return values.getLast();
     }

@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What one agent's ledger is told.
+ * The configuration of one agent's ledger.
  *
  * @param name the agent's name in the swarm
- * @param zone what fails together, or empty; the replicas of a shard go to different zones
- * @param bind the only address that is listened on, by TCP; its port is not 0
- * @param advertised {@code host:port} as others reach it; it may differ at each start
- * @param directory a folder that only the ledger uses, also if it is not durable
- * @param durable whether the log is forced to the disk; if not, every start makes a new, empty member
- * @param founding what a new ledger is made of; an agent that finds a ledger ignores it
+ * @param zone the failure domain, or empty; the replicas of a shard are spread over zones
+ * @param bind the only TCP address to listen on; its port must not be 0
+ * @param advertised the {@code host:port} that peers connect to; it may change between starts
+ * @param directory a directory for the ledger's exclusive use, required even if it is not durable
+ * @param durable whether the log is synced to disk; if not, every start creates a new, empty member
+ * @param founding the layout of a new ledger; ignored if the agent finds an existing one
  */
 public record LedgerSettings(
         String name,
@@ -29,15 +29,15 @@ public record LedgerSettings(
     public LedgerSettings {
         require(!name.isEmpty(), "an agent of the ledger needs a name");
         require(bind.getPort() != 0 && !bind.isUnresolved(), "the ledger needs a fixed address and port, not " + bind);
-        // With a relative path, Ratis names the file of a snapshot wrongly, and no follower can install it.
+        // With a relative path, Ratis misnames the snapshot file, and followers cannot install it.
         directory = directory.toAbsolutePath();
     }
 
     /**
-     * What is fixed when a ledger is founded.
+     * The parameters that are fixed when a ledger is founded (bootstrapped).
      *
-     * @param founders the names of the agents that must all agree to found it; empty at an agent that only joins
-     * @param shardBytesMax how much one shard may hold; each replica keeps that on its heap
+     * @param founders the agents that must all agree to found it, by name; empty at an agent that only joins
+     * @param shardBytesMax the capacity of one shard; each replica stores its shard on the heap
      */
     public record Layout(List<String> founders, int shards, int replicas, long shardBytesMax) {
         public static final long SHARD_BYTES_DEFAULT = 256L << 20;
@@ -53,18 +53,18 @@ public record LedgerSettings(
             require(
                     founders.isEmpty() || founders.size() >= replicas,
                     replicas + " replicas need as many founders, not " + founders.size());
-            require(shardBytesMax > 0, "a shard needs room for keys");
+            require(shardBytesMax > 0, "the size of a shard must be positive");
         }
     }
 
     /**
-     * How soon things happen.
+     * Timeouts and intervals.
      *
-     * @param electionTimeout a follower stands for election after at least this silence
-     * @param deadline how long a request is tried
-     * @param replaceAfter how long a member may be gone before another agent takes its place
-     * @param snapshotEntries after how many entries of its log a replica takes a snapshot at the latest
-     * @param eraseAfter how long a deleted or overwritten value stays in a replica's files at most
+     * @param electionTimeout the minimum time without a heartbeat before a follower starts an election
+     * @param deadline how long a request is retried
+     * @param replaceAfter how long a member may be unreachable before another agent replaces it
+     * @param snapshotEntries the maximum number of log entries between snapshots
+     * @param eraseAfter the maximum time that a deleted or overwritten value remains in a replica's files
      */
     public record Pacing(
             Duration electionTimeout,
@@ -87,7 +87,7 @@ public record LedgerSettings(
             require(eraseAfter.isPositive(), "the time until values are erased is more than 0");
         }
 
-        /** Makes a pacing that erases within a day. */
+        /** Creates a pacing that erases values within a day. */
         public Pacing(Duration electionTimeout, Duration deadline, Duration replaceAfter, int snapshotEntries) {
             this(electionTimeout, deadline, replaceAfter, snapshotEntries, Duration.ofDays(1));
         }

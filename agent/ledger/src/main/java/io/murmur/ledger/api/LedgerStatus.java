@@ -3,14 +3,14 @@ package io.murmur.ledger.api;
 import java.util.List;
 
 /**
- * What one agent knows of the ledger.
+ * One agent's view of the ledger.
  *
  * @param ledger the ledger's id, or empty before it is founded
  * @param shards all shards, in order
  */
 public record LedgerStatus(String ledger, List<OfShard> shards, List<LedgerTrouble> troubles) {
 
-    /** This agent's part in a shard. */
+    /** This agent's role in a shard. */
     public enum Part {
         NONE,
         JOINING,
@@ -20,10 +20,10 @@ public record LedgerStatus(String ledger, List<OfShard> shards, List<LedgerTroub
     }
 
     /**
-     * One shard. Without a replica here, the numbers are 0 and the names are what gossip says.
+     * The status of one shard. Without a local replica, the numbers are 0 and the names come from other agents.
      *
      * @param leader an agent's name, or empty
-     * @param keys how many keys and records of state machines it holds
+     * @param keys the number of keys and state machine records
      */
     public record OfShard(
             int shard,

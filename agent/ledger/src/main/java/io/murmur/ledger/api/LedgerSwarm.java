@@ -3,28 +3,28 @@ package io.murmur.ledger.api;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
 
-/** What the ledger needs of its agent. Any thread calls it, and no method may block. */
+/** The services that the ledger needs from its agent. Implementations must be thread-safe and must not block. */
 public interface LedgerSwarm {
 
     /**
-     * An agent that has announced a card.
+     * An agent and its encoded member record, {@code card}.
      *
-     * @param alive false once the swarm says that it is dead or has left; a suspect is alive
+     * @param alive false once the swarm reports it dead or departed; a suspect counts as alive
      */
     record Announced(String name, boolean alive, Bytes card) {}
 
-    /** Tells all agents this agent's card, about 100 bytes. It is repeated while {@link #agents} shows another. */
+    /** Publishes this agent's member record (about 100 bytes). Called again until {@link #agents} returns it. */
     void announce(Bytes card);
 
-    /** Returns the agents with a card, this one included. It is asked about ten times a second. */
+    /** Returns the agents that have a member record, including this one. Called about ten times a second. */
     List<Announced> agents();
 
     /**
-     * Returns the swarm's secrets. New connections prove the first and accept any. If there is none when the ledger
-     * starts, its traffic is neither encrypted nor authenticated.
+     * Returns the swarm's secrets. New connections authenticate with the first and accept any. If the list is empty
+     * when the ledger starts, its traffic is neither encrypted nor authenticated.
      */
     List<Bytes> secrets();
 
-    /** Takes an event for logs and telemetry. */
+    /** Receives an event for logs and telemetry. */
     void observe(LedgerEvent event);
 }

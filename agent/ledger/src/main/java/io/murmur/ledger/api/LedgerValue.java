@@ -3,9 +3,9 @@ package io.murmur.ledger.api;
 import io.murmur.protocol.wire.Bytes;
 
 /**
- * A key as a step found or left it.
+ * A key with its value and version.
  *
- * @param version 0 if the key is missing; it grows with every write, also across a deletion
+ * @param version 0 if the key is missing; increases with every write, even across a deletion
  */
 public record LedgerValue(String key, Bytes value, long version) {
 

@@ -12,6 +12,6 @@ public interface PartitionRecords {
 
     void delete(String key);
 
-    /** Returns the first record whose key begins with {@code prefix} and is greater than {@code after}. */
+    /** Returns the first record whose key starts with {@code prefix} and is greater than {@code after}. */
     Optional<LedgerValue> next(String prefix, String after);
 }

@@ -1,7 +1,4 @@
-/**
- * What users of the ledger see: {@link io.murmur.ledger.api.Ledger}, its values, and what it needs of its agent.
- * Nothing here loads Raft.
- */
+/** The ledger's public API. Start with {@link io.murmur.ledger.api.Ledger}. Nothing here loads Raft classes. */
 @NullMarked
 package io.murmur.ledger.api;
 

@@ -22,10 +22,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * How an agent reaches the shards of its ledger and their replicas. All methods block, and fail with a {@link
- * LedgerException}.
+ * Sends admin requests to the ledger's shards and replicas. All methods block, and throw {@link LedgerException}.
  *
- * @param deadline how long a shard is tried
+ * @param deadline how long a request to a shard is retried
  */
 public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, Agents agents, Duration deadline) {
     static final String OLD_OR_DOWN = "does not respond, or runs an older release";
@@ -33,13 +32,13 @@ public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, 
 
     /** The agents of the ledger. */
     public interface Agents {
-        /** Sends a request and waits. Any failure counts as declined. */
+        /** Sends a request and waits for the response. Any failure is returned as {@code Declined}. */
         PeerReply ask(LedgerPeer peer, int shard, AdminRequest request);
 
-        /** Returns the live agents, any of which may be given a replica. */
+        /** Returns the live agents, any of which may be assigned a replica. */
         List<LedgerPeer> alive();
 
-        /** Returns the agents, live or not, that say they have a replica of a shard. */
+        /** Returns the agents, live or dead, that advertise a replica of a shard. */
         List<LedgerPeer> holders(int shard);
     }
 
@@ -51,7 +50,7 @@ public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, 
         return new LedgerException(LedgerException.Reason.UNAVAILABLE, message);
     }
 
-    /** Runs an action for all items at once. It waits for all of them, also if one fails. */
+    /** Runs an action on all items concurrently. Waits for all of them, even if one fails. */
     static <I, T> List<T> each(Collection<I> items, Function<I, T> action) {
         List<CompletableFuture<T>> results = items.stream()
                 .map(item -> CompletableFuture.supplyAsync(() -> action.apply(item), Thread::startVirtualThread))
@@ -68,7 +67,7 @@ public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, 
         return await(calls.submit(shard, command, RequestTerms.within(deadline)));
     }
 
-    /** Commits an entry, and then asks the leader. So its answer covers every write that was acknowledged before. */
+    /** Commits an entry and then queries the leader, so that the response covers every write acknowledged earlier. */
     AdminReply.Described describe(int shard) {
         submit(shard, new ShardCommand.Mark());
         PeerRequest.Body request = new PeerRequest.Admin(new AdminRequest.Describe());

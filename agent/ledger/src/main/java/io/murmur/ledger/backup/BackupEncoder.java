@@ -6,12 +6,12 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Turns frames into the bytes of a backup file: a first line, each frame behind its length, and the SHA-256 of it all. */
+/** Encodes a backup file: a header line, length-prefixed frames, and a SHA-256 over both. */
 final class BackupEncoder {
     static final String FIRST_LINE = "murmur ledger backup 1\n";
     static final int CHECKSUM_BYTES = 32;
 
-    /** A frame of rows is the body of one request of a restore, so it stays well below the default of {@code api.bodyMax}. */
+    /** A restore sends each frame as one request body, so this is well below the default {@code api.bodyMax}. */
     static final int ROWS_BYTES = 256 << 10;
 
     private final MessageDigest digest = sha256();

@@ -8,15 +8,15 @@ import java.util.List;
 public sealed interface BackupFrame {
     RecordFormat<BackupFrame> FORMAT = new RecordFormat<>(BackupFrame.class);
 
-    /** The first frame. The time is that of a wall clock, and only informs. */
+    /** The first frame. The wall-clock time is informational. */
     record Origin(String ledger, int shards, long epochMillis) implements BackupFrame {}
 
-    /** Keys and records of state machines, with their versions. */
+    /** Keys and state machine records, with their versions. */
     record Rows(List<LedgerValue> rows) implements BackupFrame {}
 
-    /** The last frame, before the checksum. No shard had given out a version or fencing token above {@code counter}. */
+    /** The last frame before the checksum. No shard had issued a version or fencing token above {@code counter}. */
     record End(long counter) implements BackupFrame {}
 
-    /** Takes the place of the rest if the agent cannot finish. */
+    /** Replaces the remaining frames if the agent cannot finish the backup. */
     record Aborted(String why) implements BackupFrame {}
 }

@@ -23,15 +23,15 @@ public final class BackupReader {
     private static final int FRAME_BYTES_MAX = LedgerLimits.TRANSACTION_BYTES_MAX;
 
     /**
-     * What a backup holds.
+     * A summary of a backup's content.
      *
-     * @param records how many records of state machines it has, besides the keys
-     * @param counter the highest version or fencing token that was given out
-     * @param checksum the SHA-256 that ends the file
+     * @param records the number of state machine records, which {@code keys} excludes
+     * @param counter the highest version or fencing token issued
+     * @param checksum the SHA-256 at the end of the file
      */
     public record Summary(BackupFrame.Origin origin, long keys, long records, long counter, String checksum) {}
 
-    /** The bytes are no complete backup. The message says why, and follows the name of the file. */
+    /** The input is not an intact backup. The message is worded to follow the file name. */
     public static final class DamagedException extends IOException {
         DamagedException(String message) {
             super(message);
@@ -46,9 +46,9 @@ public final class BackupReader {
     }
 
     /**
-     * Reads a backup to its end. The rows are only known to be right once this returns.
+     * Reads an entire backup. The rows are unverified until this method returns.
      *
-     * @throws LedgerException if the agent that sent the bytes has given up
+     * @throws LedgerException if the sending agent aborted the backup
      */
     public static Summary read(InputStream bytes, Consumer<BackupFrame.Rows> rows) throws IOException {
         try {

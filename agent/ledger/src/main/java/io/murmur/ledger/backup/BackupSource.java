@@ -4,7 +4,7 @@ import io.murmur.ledger.api.LedgerException;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.state.ShardAnswer;
 
-/** A backup that is being read from the leaders, a frame at a time. One thread at a time may use it. */
+/** Streams a backup from the leaders, one frame at a time. Not thread-safe. */
 public final class BackupSource implements AutoCloseable {
     private final LedgerCut cut;
     private final Charter charter;

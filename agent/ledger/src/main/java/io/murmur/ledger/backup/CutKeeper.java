@@ -14,36 +14,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** One leader's part of a {@link LedgerCut}: it holds back responses, and keeps copies of its rows for their readers. */
+/** A leader's side of a {@link LedgerCut}: delays responses during the cut, and retains the copied rows for readers. */
 final class CutKeeper {
-    /** A reader that dies delays the responses for this long. */
+    /** The longest that a crashed reader can delay responses. */
     private static final long HOLD_MILLIS = 2000;
 
     static final long IDLE_NANOS = 60_000_000_000L;
 
-    /** Backups and lists are counted apart, so that readers of lists cannot prevent a backup. */
+    /** Applies to backups and lists separately, so that lists cannot starve a backup. */
     private static final int CUTS_MAX = 8;
 
-    /** An entry without commands. A shard takes its repetitions for retries, and so keeps one receipt for all. */
-    private static final CommandBatch NOTHING = new CommandBatch(0, 0, List.of(), List.of());
+    /** A no-op. The shard treats repeats as retries, and so stores only one receipt for all of them. */
+    private static final CommandBatch NO_OP = new CommandBatch(0, 0, List.of(), List.of());
 
-    private record Kept(ShardCut cut, boolean records, long term, CompletableFuture<Boolean> hold, long usedNanos) {
-        Kept used(ShardCut next) {
-            return new Kept(next, records, term, hold, System.nanoTime());
+    private record OpenCut(ShardCut cut, boolean records, long term, CompletableFuture<Boolean> hold, long usedNanos) {
+        OpenCut used(ShardCut next) {
+            return new OpenCut(next, records, term, hold, System.nanoTime());
         }
     }
 
-    private final Map<Long, Kept> cuts = new ConcurrentHashMap<>();
+    private final Map<Long, OpenCut> cuts = new ConcurrentHashMap<>();
     private volatile CompletableFuture<?> released = CompletableFuture.completedFuture(true);
 
-    /** Completes with a response once the holds that exist now have ended. */
+    /** Completes with the response once all current holds are released. */
     <T> CompletableFuture<T> afterHolds(T response) {
         return released.thenApply(_ -> response);
     }
 
     synchronized AdminReply hold(ShardReplica leader, AdminRequest.Hold request) {
         if (cuts.values().stream()
-                        .filter(kept -> kept.records == request.records())
+                        .filter(open -> open.records == request.records())
                         .count()
                 >= CUTS_MAX) {
             throw new LedgerException(
@@ -58,7 +58,7 @@ final class CutKeeper {
         released = CompletableFuture.allOf(released, hold);
         try {
             ShardCut cut = leader.read(state -> state.cut(request.records(), request.prefix()));
-            cuts.put(request.cut(), new Kept(cut, request.records(), term, hold, System.nanoTime()));
+            cuts.put(request.cut(), new OpenCut(cut, request.records(), term, hold, System.nanoTime()));
             return new AdminReply.Held(cut.counter(), cut.committed());
         } catch (LedgerException e) {
             hold.complete(false);
@@ -66,47 +66,47 @@ final class CutKeeper {
         }
     }
 
-    /** Ends a hold. An entry that commits in the same term then proves that no other leader has responded meanwhile. */
+    /** Releases a hold. Committing an entry in the same term proves that no other leader has responded meanwhile. */
     AdminReply resume(ShardReplica leader, AdminRequest.Resume request) {
-        Kept kept = find(request.cut());
-        boolean unbroken = kept.hold.complete(true)
-                && leader.submit(NOTHING)
+        OpenCut open = find(request.cut());
+        boolean unbroken = open.hold.complete(true)
+                && leader.submit(NO_OP)
                         .orTimeout(HOLD_MILLIS, TimeUnit.MILLISECONDS)
                         .handle((reply, _) -> reply instanceof PeerReply.Answered)
                         .join()
-                && leader.group().term() == kept.term;
+                && leader.group().term() == open.term;
         if (!unbroken) {
             throw AdminLinks.unavailable(
                     "shard " + leader.shard() + " has changed its leader, or another shard was too slow");
         }
-        cuts.replace(request.cut(), kept.used(kept.cut.resolve(Set.copyOf(request.committed()))));
+        cuts.replace(request.cut(), open.used(open.cut.resolve(Set.copyOf(request.committed()))));
         return new AdminReply.Confirmed();
     }
 
     AdminReply read(AdminRequest.ReadCut request) {
-        Kept kept = find(request.cut());
-        cuts.replace(request.cut(), kept.used(kept.cut));
-        return new AdminReply.CutPage(kept.cut.page(request.after(), request.limit(), request.bytes()));
+        OpenCut open = find(request.cut());
+        cuts.replace(request.cut(), open.used(open.cut));
+        return new AdminReply.CutPage(open.cut.page(request.after(), request.limit(), request.bytes()));
     }
 
     AdminReply drop(long cut) {
-        Kept kept = cuts.remove(cut);
-        if (kept != null) {
-            kept.hold.complete(false);
+        OpenCut open = cuts.remove(cut);
+        if (open != null) {
+            open.hold.complete(false);
         }
         return new AdminReply.Confirmed();
     }
 
     void expire() {
-        cuts.values().removeIf(kept -> System.nanoTime() - kept.usedNanos > IDLE_NANOS);
+        cuts.values().removeIf(open -> System.nanoTime() - open.usedNanos > IDLE_NANOS);
     }
 
-    private Kept find(long cut) {
-        Kept kept = cuts.get(cut);
-        if (kept == null) {
+    private OpenCut find(long cut) {
+        OpenCut open = cuts.get(cut);
+        if (open == null) {
             throw expired();
         }
-        return kept;
+        return open;
     }
 
     static LedgerException expired() {

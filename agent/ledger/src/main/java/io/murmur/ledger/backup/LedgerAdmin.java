@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Backups, restores, erasures and lists of one moment. All methods block, and fail with a {@link LedgerException}. */
+/** Backups, restores, erasures and point-in-time lists. All methods block, and throw {@link LedgerException}. */
 public final class LedgerAdmin {
     /** A cut that a client reads page by page. The leaders limit how many there are. */
     private record Listing(LedgerCut cut, long usedNanos) {}
@@ -21,7 +21,7 @@ public final class LedgerAdmin {
         this.links = links;
     }
 
-    /** Fixes the moment of a backup. The caller reads it and closes it. */
+    /** Takes a consistent cut for a backup. The caller must close the result. */
     public BackupSource backup() {
         return new BackupSource(LedgerCut.take(links, true, ""), links.charter());
     }
@@ -30,12 +30,14 @@ public final class LedgerAdmin {
         return new LedgerRestore(links);
     }
 
-    /** Erases the values that were deleted or overwritten before this call. A replica goes on after the wait. */
+    /**
+     * Erases the values deleted or overwritten before this call. Replicas continue erasing after the wait times out.
+     */
     public List<LedgerErasure.Outcome> erase(Duration wait) {
         return new LedgerErasure(links, wait).run();
     }
 
-    /** Fixes the keys with a prefix, and returns the id under which {@link #list} reads them at this agent. */
+    /** Snapshots the keys with a prefix, and returns an id for {@link #list}. The id is valid only at this agent. */
     public long snapshot(String prefix) {
         StepRules.checkPrefix(prefix);
         listings.values().removeIf(listing -> System.nanoTime() - listing.usedNanos > CutKeeper.IDLE_NANOS);
@@ -44,7 +46,7 @@ public final class LedgerAdmin {
         return cut.id();
     }
 
-    /** Reads a page of a snapshot. The last page ends the snapshot. */
+    /** Reads a page of a snapshot. Reading the last page releases the snapshot. */
     public LedgerPage list(long snapshot, String after, int limit) {
         Listing listing = listings.computeIfPresent(snapshot, (_, old) -> new Listing(old.cut, System.nanoTime()));
         if (listing == null) {

@@ -9,11 +9,11 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * The rows of all shards at one moment, which their leaders keep for a reader.
+ * A point-in-time copy of all shards' rows, which their leaders retain for a reader.
  *
  * <p>Each leader holds back its responses and then copies the references to its rows. The leaders resume when all have
- * done so. No client or coordinator can have acted on an entry that a copy lacks, so the copies together are a
- * consistent cut (Chandy and Lamport, 1985). A transaction that is open in it counts as its coordinator's copy says.
+ * done so. No client or coordinator can have acted on an entry that a copy lacks, so the copies form a consistent cut
+ * (Chandy and Lamport, 1985). The coordinator's copy determines the outcome of a transaction that is open in the cut.
  */
 final class LedgerCut implements AutoCloseable {
     private static final SecureRandom IDS = new SecureRandom();
@@ -28,7 +28,7 @@ final class LedgerCut implements AutoCloseable {
         this.leaders = links.eachShard(shard -> links.describe(shard).leader());
     }
 
-    /** Takes a cut of all rows, or of the keys with a prefix. It tries again if a leader changes meanwhile. */
+    /** Takes a cut of all rows, or of the keys with a prefix. Retries if a leader changes meanwhile. */
     static LedgerCut take(AdminLinks links, boolean records, String prefix) {
         for (int attempt = 1; ; attempt++) {
             LedgerCut cut = new LedgerCut(links);
@@ -57,7 +57,7 @@ final class LedgerCut implements AutoCloseable {
         return id;
     }
 
-    /** Returns the highest version or fencing token that any shard had given out. */
+    /** Returns the highest version or fencing token that any shard had issued. */
     long counter() {
         return counter;
     }

@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Asks every replica to erase the values that have been deleted, and collects their confirmations. */
+/** Requests that every replica erase deleted values, and collects the confirmations. */
 public final class LedgerErasure {
-    /** An agent that does not respond is given up after this time, which allows for a new connection. */
-    private static final long SILENCE_NANOS = 5_000_000_000L;
+    /** The timeout for an unresponsive agent. It allows for opening a new connection. */
+    private static final long RESPONSE_TIMEOUT_NANOS = 5_000_000_000L;
 
     /**
-     * What one replica did.
+     * The outcome at one replica.
      *
      * @param agent empty if no agent is known to have the shard
-     * @param obstacle why it has not confirmed; empty if it has
+     * @param obstacle why the replica has not confirmed; empty if it has
      */
     public record Outcome(int shard, String agent, String obstacle) {}
 
@@ -36,7 +36,7 @@ public final class LedgerErasure {
         return links.eachShard(this::eraseShard).stream().flatMap(List::stream).toList();
     }
 
-    /** Former members that still have a replica count too, if they run. */
+    /** Includes live former members that still have a replica. */
     private List<Outcome> eraseShard(int shard) {
         Map<String, LedgerPeer> replicas = new TreeMap<>();
         links.agents().holders(shard).forEach(peer -> replicas.put(peer.id(), peer));
@@ -70,7 +70,7 @@ public final class LedgerErasure {
                 default -> {}
             }
             long now = System.nanoTime();
-            if (now - endNanos > 0 || now - heardNanos > SILENCE_NANOS) {
+            if (now - endNanos > 0 || now - heardNanos > RESPONSE_TIMEOUT_NANOS) {
                 return obstacle;
             }
         }

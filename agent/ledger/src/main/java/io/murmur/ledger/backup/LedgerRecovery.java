@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Makes a backup from the folders that are left of a ledger, without changing them. It has one shard in memory at a time.
+ * Builds a backup from a ledger's surviving directories, without modifying them. Loads one shard at a time.
  *
  * <p>Each shard comes from the copy that would win an election. An open transaction is completed if any copy shows that
  * it committed, and dropped otherwise.
@@ -30,14 +30,14 @@ public final class LedgerRecovery {
     public record Survivor(Path directory, Charter charter, List<Integer> shards) {}
 
     /**
-     * What became of a shard.
+     * How a shard was recovered.
      *
-     * @param source the directory that it was read from; empty if no copy can be used
-     * @param copies how many copies can be used
-     * @param writtenMillis when the source was last written, by its file system
-     * @param completed the open transactions that were applied
-     * @param dropped the open transactions that were not
-     * @param warnings the damage in the source, and why other copies cannot be used
+     * @param source the directory that it was read from; empty if no copy is usable
+     * @param copies the number of usable copies
+     * @param writtenMillis the source's last modification time
+     * @param completed the number of open transactions that were applied
+     * @param dropped the number of open transactions that were discarded
+     * @param warnings any damage in the source, and why other copies are unusable
      */
     public record ShardReport(
             int shard,
@@ -63,7 +63,7 @@ public final class LedgerRecovery {
     private final BackupEncoder encoder = new BackupEncoder();
     private long counter;
 
-    /** Looks through the folders, of which there is at least one. */
+    /** Scans the survivors' directories. There must be at least one. */
     public LedgerRecovery(List<Survivor> survivors, List<LedgerMachine> machines) throws IOException {
         this.charter = survivors.getFirst().charter();
         this.machines = machines;
@@ -93,7 +93,7 @@ public final class LedgerRecovery {
         return copies;
     }
 
-    /** Returns a line for each shard of which no copy can be used. */
+    /** Returns one line for each shard that has no usable copy. */
     public List<String> missing() {
         return IntStream.range(0, shards.size())
                 .filter(shard -> shards.get(shard).usable.isEmpty())
@@ -104,7 +104,10 @@ public final class LedgerRecovery {
                 .toList();
     }
 
-    /** Writes the backup, once. Coordinators are the lowest shards of their transactions, so their decisions are read first. */
+    /**
+     * Writes the backup; call it only once. A coordinator is its transaction's lowest shard, so decisions are read
+     * first.
+     */
     public List<ShardReport> write(OutputStream out) throws IOException {
         long newestMillis = shards.stream()
                 .flatMap(copies -> copies.usable.stream())

@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Replaces the rows of a running ledger. The shards remember how far a restore has come, so the agent keeps nothing.
- * Every shard is closed before the first is cleared, and all are loaded before the first reopens.
+ * Replaces the rows of a running ledger. The shards track the progress, so the agent is stateless. Every shard is
+ * closed before the first is cleared, and all are loaded before the first reopens.
  */
 public final class LedgerRestore {
-    /** JSON numbers are exact up to here, and so are tokens in the shell's arithmetic. */
+    /** The largest integer that is exact both in JSON numbers and in shell arithmetic. */
     private static final long VERSION_MAX = 1L << 53;
 
     private static final SecureRandom IDS = new SecureRandom();
@@ -42,7 +42,7 @@ public final class LedgerRestore {
         this.links = links;
     }
 
-    /** Adds to each shard's sum what these rows would take of its room. */
+    /** Adds the space that these rows need to each shard's total. */
     public static void weigh(List<LedgerValue> rows, long[] bytesByShard) {
         for (LedgerValue row : rows) {
             bytesByShard[Sharding.shardOfRow(row.key(), bytesByShard.length)] += StepRules.room(row);
@@ -50,16 +50,17 @@ public final class LedgerRestore {
     }
 
     /**
-     * Closes and clears all shards. Returns nothing, and changes nothing, if the ledger is in use and may not be replaced.
+     * Closes and clears all shards. Returns empty and changes nothing if the ledger is in use and {@code replace} is
+     * false.
      *
-     * @param counter that of the backup
+     * @param counter the backup's counter
      * @param bytesByShard see {@link #weigh}
      */
     public Optional<Begun> begin(long counter, long margin, List<Long> bytesByShard, boolean replace) {
         StepRules.require(
                 counter >= 0 && counter < VERSION_MAX && margin >= 1 && margin < VERSION_MAX - counter,
                 "the margin is at least 1, and keeps versions below 2^53");
-        requireRoom(bytesByShard);
+        requireCapacity(bytesByShard);
         requireUpgraded();
         long id = IDS.nextLong();
         long highest;
@@ -99,24 +100,24 @@ public final class LedgerRestore {
                 return rows;
             }
         } catch (IllegalArgumentException _) {
-            // refused below
+            // rejected below
         }
         throw new LedgerException(LedgerException.Reason.INVALID, "the body is not a frame of rows from a backup");
     }
 
-    private void requireRoom(List<Long> bytesByShard) {
+    private void requireCapacity(List<Long> bytesByShard) {
         Charter charter = links.charter();
         StepRules.require(bytesByShard.size() == charter.shards(), "the ledger has " + charter.shards() + " shards");
-        long most = Collections.max(bytesByShard);
-        if (most > charter.shardBytesMax()) {
+        long largest = Collections.max(bytesByShard);
+        if (largest > charter.shardBytesMax()) {
             throw new LedgerException(
                     LedgerException.Reason.FULL,
-                    "the backup needs " + most + " bytes in a shard that may hold " + charter.shardBytesMax()
+                    "the backup needs " + largest + " bytes in a shard that may hold " + charter.shardBytesMax()
                             + ": restore it into a ledger with more shards or a larger shardSize");
         }
     }
 
-    /** A replica of an older release would stop at the first entry of a restore. */
+    /** A replica of release 0.2 would stop at the first entry of a restore. */
     private void requireUpgraded() {
         Map<String, LedgerPeer> agents = new TreeMap<>();
         links.agents().alive().forEach(peer -> agents.put(peer.id(), peer));
@@ -148,7 +149,7 @@ public final class LedgerRestore {
         try {
             stepAll(id, new RestoreStep.Cancel());
         } catch (LedgerException _) {
-            // A shard that was never closed refuses. One that stays closed reports that as a trouble.
+            // A shard that was never closed rejects this. One that stays closed reports a trouble.
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** This agent's part in the backups, restores and erasures of one shard. */
+/** Serves backup, restore and erasure requests for one shard at this agent. */
 public final class ReplicaAdmin {
     private final LedgerPeer self;
     private final Supplier<Optional<ShardReplica>> replica;
@@ -23,9 +23,9 @@ public final class ReplicaAdmin {
     private final ReplicaEraser eraser;
 
     /**
-     * Makes the part of one shard.
+     * Creates the handler for one shard.
      *
-     * @param replica returns the replica while one runs here
+     * @param replica supplies the local replica, if it is running
      */
     public ReplicaAdmin(
             LedgerSettings settings,
@@ -42,7 +42,7 @@ public final class ReplicaAdmin {
                 replica);
     }
 
-    /** Answers a request. It may block for seconds. */
+    /** Handles a request. May block for seconds. */
     public PeerReply answer(AdminRequest request) {
         return switch (request) {
             case AdminRequest.Probe _ -> new PeerReply.Admin(new AdminReply.Confirmed());
@@ -70,17 +70,19 @@ public final class ReplicaAdmin {
                 self, leader.group().members(), leader.group().commitIndex(), leader.read(ShardState::counter));
     }
 
-    /** Delays a leader's response while a cut is being taken. Every response that shows the shard's state passes here. */
+    /**
+     * Delays a leader's response during a cut. Every response that exposes the shard's state must pass through here.
+     */
     public CompletableFuture<PeerReply> afterHolds(PeerReply response) {
         return cuts.afterHolds(response);
     }
 
-    /** Frees the cuts that their readers have left. */
+    /** Frees abandoned cuts. */
     public void expire() {
         cuts.expire();
     }
 
-    /** Erases deleted values if that is due or was requested. One thread calls it, several times a second. */
+    /** Erases deleted values if due or requested. Called several times a second, by one thread. */
     public void erase() throws IOException {
         eraser.run();
     }

@@ -25,21 +25,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Removes deleted and overwritten values from the folder of one replica.
+ * Removes deleted and overwritten values from a replica's directory.
  *
- * <p>Such a value is in the log, and in a snapshot as a row, a change or an answer that is kept for retries. Ratis
- * deletes only closed segments, so the eraser fills the open one with commands that change nothing. Then it forgets the
- * changes and answers, and takes a snapshot.
+ * <p>Such a value is in the log, and in a snapshot as a row, a change or a result cached for retries. Ratis deletes
+ * only closed segments, so the eraser pads the open one with no-op commands. It then discards the changes and results,
+ * and takes a snapshot.
  */
 final class ReplicaEraser {
-    /** The last erasure: when it was, and the position of the changes then. It survives restarts. */
+    /** The time of the last erasure and the change feed's position then. Persisted across restarts. */
     record LastErasure(long epochMillis, long position) {}
 
     private static final RecordFormat<LastErasure> FORMAT = new RecordFormat<>(LastErasure.class);
     private static final String FILE = "erased";
     private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
-    /** Connected watches and retries get past the changes and answers in this time, before they are forgotten. */
+    /** Lets connected watches and retries consume the changes and results before they are discarded. */
     private static final long GRACE_NANOS = 1_000_000_000;
 
     private final AdminLinks links;
@@ -48,7 +48,7 @@ final class ReplicaEraser {
     private final Supplier<Optional<ShardReplica>> running;
     private final AtomicLong requestedIndex = new AtomicLong(-1);
     private volatile long erasedIndex = -1;
-    private volatile String progress = "it has not begun";
+    private volatile String progress = "it has not started";
     private long restores;
 
     ReplicaEraser(AdminLinks links, Path folder, Duration eraseAfter, Supplier<Optional<ShardReplica>> running) {
@@ -64,13 +64,13 @@ final class ReplicaEraser {
     }
 
     /**
-     * Erases on request, and three times in the stated time. A periodic erasure forgets only the changes from before the last
-     * one, so that watches can still resume.
+     * Erases on request, and three times per {@code eraseAfter}. A periodic erasure discards only the changes that
+     * precede the previous one, so that watches can still resume.
      */
     void run() throws IOException {
         ShardReplica replica = running.get().orElse(null);
         if (replica == null || replica.group().leader().isEmpty()) {
-            progress = "it knows no leader";
+            progress = "it has no leader";
             return;
         }
         try {
@@ -80,7 +80,7 @@ final class ReplicaEraser {
                 erase(replica, requested, Long.MAX_VALUE);
                 erasedIndex = requested;
             } else if (restored > restores) {
-                // An agent of an older release could not replay the restore, so it must get a snapshot if it joins.
+                // An agent of release 0.2 cannot replay the restore, so it must receive a snapshot if it joins.
                 erase(replica, -1, 0);
             } else {
                 LastErasure last = last(replica);
@@ -125,13 +125,13 @@ final class ReplicaEraser {
         save(new LastErasure(epochMillis, position));
     }
 
-    /** Appends to the log until this replica has applied an entry of a segment that begins after an index. */
+    /** Pads the log until this replica has applied an entry of a segment that starts after {@code index}. */
     private void closeSegment(ShardReplica replica, long index) throws IOException {
         byte[] filling = new byte[LedgerLimits.VALUE_BYTES_MAX];
         Arrays.fill(filling, (byte) '.');
         ShardCommand padding = new ShardCommand.Run(
                 Collections.nCopies(3, new LedgerStep.ExpectValue("\0padding", Bytes.of(filling))));
-        await(replica, "its log has not begun a new segment", () -> {
+        await(replica, "its log has not started a new segment", () -> {
             long applied = applied(replica);
             if (ReplicaFiles.segments(folder).stream()
                     .anyMatch(each -> each.start() > index && each.start() <= applied)) {
@@ -148,7 +148,7 @@ final class ReplicaEraser {
             state.forget(position, nowMillis);
             return state;
         });
-        // Only a snapshot at a later index was surely taken after this.
+        // Only a snapshot at a later index is guaranteed to reflect this.
         long applied = applied(replica);
         links.submit(replica.shard(), new ShardCommand.Mark());
         await(replica, "it is behind its leader", () -> applied(replica) > applied);
@@ -182,7 +182,7 @@ final class ReplicaEraser {
         return replica.status().appliedIndex();
     }
 
-    /** A new replica begins its first period now. A damaged note makes the erasure due. */
+    /** A new replica starts its first period now. A damaged file makes the erasure due. */
     private LastErasure last(ShardReplica replica) throws IOException {
         if (!Files.exists(folder.resolve(FILE))) {
             save(new LastErasure(System.currentTimeMillis(), replica.read(ShardState::position)));

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.util.FileUtils;
 
-/** The files that Ratis keeps in the folder of a replica, found by their names. */
+/** Finds Ratis's files in a replica's directory by name. */
 final class ReplicaFiles {
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.(\\d{1,18})_(\\d{1,18})");
 
@@ -20,14 +20,14 @@ final class ReplicaFiles {
     private ReplicaFiles() {}
 
     /** Returns the segments of the log, in order. */
-    static List<LogSegmentFile> segments(Path folder) throws IOException {
-        return LogSegmentFile.list(folder.resolve("current"));
+    static List<LogSegmentFile> segments(Path directory) throws IOException {
+        return LogSegmentFile.list(directory.resolve("current"));
     }
 
-    /** Returns the snapshots, the newest first. While Ratis installs one, the last one is in a folder {@code sm.tmp*}. */
-    static List<Snapshot> snapshots(Path folder) throws IOException {
+    /** Returns the snapshots, newest first. While Ratis installs one, the previous one is in {@code sm.tmp*}. */
+    static List<Snapshot> snapshots(Path directory) throws IOException {
         List<Snapshot> found = new ArrayList<>();
-        for (Path parent : FramedFiles.list(folder, "sm")) {
+        for (Path parent : FramedFiles.list(directory, "sm")) {
             for (Path file : FramedFiles.list(parent, "snapshot.")) {
                 Matcher name = SNAPSHOT.matcher(file.toFile().getName());
                 if (name.matches()) {
@@ -39,9 +39,9 @@ final class ReplicaFiles {
         return found;
     }
 
-    /** Deletes what is left of the transfers of snapshots that began before a time. */
-    static void deleteTransfers(Path folder, long epochMillis) throws IOException {
-        for (Path transfer : FramedFiles.list(folder.resolve("tmp"), "")) {
+    /** Deletes the leftovers of snapshot transfers that started before the given time. */
+    static void deleteTransfers(Path directory, long epochMillis) throws IOException {
+        for (Path transfer : FramedFiles.list(directory.resolve("tmp"), "")) {
             if (transfer.toFile().lastModified() < epochMillis) {
                 FileUtils.deleteFully(transfer);
             }

@@ -17,9 +17,9 @@ import java.util.function.LongConsumer;
 import java.util.function.ObjLongConsumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
-/** What can be read of one replica whose agent is not running: its snapshot, and its log up to the first damage. */
+/** The readable state of a stopped replica: its snapshot, and its log up to the first damage. */
 final class SurvivingReplica {
-    private final Path folder;
+    private final Path directory;
     private final Optional<ReplicaFiles.Snapshot> snapshot;
     private final List<LogSegmentFile> segments;
     private long term;
@@ -28,15 +28,15 @@ final class SurvivingReplica {
     private String damage = "";
 
     /**
-     * Reads the folder once, to find where its log ends.
+     * Scans the directory to find the end of the log.
      *
-     * @param commits takes each transaction over several shards that the log shows to have committed
-     * @throws IOException if nothing of it can be used
+     * @param commits receives the id of each cross-shard transaction that the log shows to have committed
+     * @throws IOException if nothing is usable
      */
-    SurvivingReplica(Path folder, LongConsumer commits) throws IOException {
-        this.folder = folder;
-        snapshot = ReplicaFiles.snapshots(folder).stream().findFirst();
-        segments = ReplicaFiles.segments(folder);
+    SurvivingReplica(Path directory, LongConsumer commits) throws IOException {
+        this.directory = directory;
+        snapshot = ReplicaFiles.snapshots(directory).stream().findFirst();
+        segments = ReplicaFiles.segments(directory);
         if (snapshot.isPresent()) {
             FramedFiles.read(snapshot.get().file(), SnapshotPiece.FORMAT);
             writtenMillis = snapshot.get().file().toFile().lastModified();
@@ -51,7 +51,7 @@ final class SurvivingReplica {
                     }
                 }));
         if (index < 0) {
-            throw new IOException(folder + " has no snapshot, and its log does not begin with the first entry");
+            throw new IOException(directory + " has no snapshot, and its log does not begin with the first entry");
         }
     }
 
@@ -64,7 +64,7 @@ final class SurvivingReplica {
         try {
             walk(state::apply);
         } catch (IllegalStateException e) {
-            throw new IOException(folder + ": " + e.getMessage() + "; name its jar with --machine");
+            throw new IOException(directory + ": " + e.getMessage() + "; name its jar with --machine");
         }
         return state;
     }
@@ -81,7 +81,7 @@ final class SurvivingReplica {
             writtenMillis = Math.max(writtenMillis, segment.file().toFile().lastModified());
             String name = segment.file().toFile().getName();
             try {
-                damage = switch (segment.scan(entry -> take(entry, batches)).tail()) {
+                damage = switch (segment.scan(entry -> onEntry(entry, batches)).tail()) {
                     case CLEAN -> "";
                     case TORN -> name + " ends in an unfinished write";
                     case DAMAGED -> name + " is damaged";
@@ -91,15 +91,15 @@ final class SurvivingReplica {
                 return;
             }
         }
-        long acknowledged = RaftHost.acknowledgedIndex(folder);
+        long acknowledged = RaftHost.acknowledgedIndex(directory);
         if (index < acknowledged && acknowledged != Long.MAX_VALUE) {
             damage += (damage.isEmpty() ? "" : "; ") + "it had acknowledged entries up to " + acknowledged;
-        } else if (damage.isEmpty() && Files.exists(folder.resolve("damaged"))) {
+        } else if (damage.isEmpty() && Files.exists(directory.resolve("damaged"))) {
             damage = "its agent has cut a damaged log, so acknowledged writes may be missing";
         }
     }
 
-    private void take(LogEntryProto entry, ObjLongConsumer<LogBatch> batches) {
+    private void onEntry(LogEntryProto entry, ObjLongConsumer<LogBatch> batches) {
         if (entry.getIndex() == index + 1 && entry.getTerm() >= term) {
             if (entry.hasStateMachineLogEntry()) {
                 byte[] data = entry.getStateMachineLogEntry().getLogData().toByteArray();
@@ -122,7 +122,7 @@ final class SurvivingReplica {
         return writtenMillis;
     }
 
-    /** Returns why the log may end too early, or empty. */
+    /** Returns why the log may be incomplete, or empty. */
     String damage() {
         return damage;
     }

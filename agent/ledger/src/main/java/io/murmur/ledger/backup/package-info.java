@@ -1,8 +1,8 @@
 /**
- * Backups, restores, recovery from the folders of a lost ledger, and the erasure of deleted values.
+ * Backup, restore, disaster recovery, and erasure of deleted values.
  *
- * <p>{@link io.murmur.ledger.backup.LedgerAdmin} drives them at the agent that is asked. {@link
- * io.murmur.ledger.backup.ReplicaAdmin} does one replica's part. Both block, so they run on threads of their own.
+ * <p>{@link io.murmur.ledger.backup.LedgerAdmin} drives them at the agent that receives the request.
+ * {@link io.murmur.ledger.backup.ReplicaAdmin} is the replica's side. Both block, so they run on their own threads.
  */
 @NullMarked
 package io.murmur.ledger.backup;

@@ -3,16 +3,16 @@ package io.murmur.ledger.exchange;
 import io.murmur.ledger.format.RecordFormat;
 import java.util.List;
 
-/** Everything in one book. Bids and asks are in the order in which they would be filled. */
+/** The content of one book. Bids and asks are in the order in which they would be filled. */
 record BookStatement(Turnover turnover, List<TraderAccount> accounts, List<Resting> bids, List<Resting> asks) {
     static final RecordFormat<BookStatement> FORMAT = new RecordFormat<>(BookStatement.class);
 
-    /** What is left of an order. */
+    /** The unfilled part of an order. */
     record Resting(int trader, int price, int quantity) {
         static final RecordFormat<Resting> FORMAT = new RecordFormat<>(Resting.class);
     }
 
-    /** Counts of orders, fills and resting orders, and then sums of shares. */
+    /** The first three components count orders and fills; the others count shares. */
     record Turnover(long orders, long fills, int resting, long ordered, long traded, long cancelled) {
         static final RecordFormat<Turnover> FORMAT = new RecordFormat<>(Turnover.class);
 

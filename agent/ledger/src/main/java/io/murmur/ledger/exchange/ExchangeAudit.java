@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * All books at one moment, compared with what the traders were told.
+ * Compares a consistent read of all books with the orders that were acknowledged to the traders.
  *
- * @param swaps the trades across two books that the traders saw committed
- * @param faults empty if the books balance and no order is lost or doubled
+ * @param swaps the number of trades across two books that the traders saw commit
+ * @param faults empty if the books balance and no order is lost or duplicated
  */
 public record ExchangeAudit(long orders, long fills, long swaps, List<String> faults) {
 

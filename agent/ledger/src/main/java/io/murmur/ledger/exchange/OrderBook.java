@@ -41,7 +41,7 @@ final class OrderBook {
         require(order.number() > account.settled(), "the trader has given up this order");
         turnover = turnover.placed(order.quantity());
         int left = match(order);
-        // The ledger undoes the fills, here and in the other books of the transaction.
+        // The ledger rolls back the fills, here and in the other books of the transaction.
         require(left == 0 || !order.whole(), "the book cannot fill the whole order");
         if (left > 0 && turnover.resting() < RESTING_MAX) {
             String rank = HexFormat.of().toHexDigits(order.buys() ? ~order.price() : order.price());
@@ -54,7 +54,7 @@ final class OrderBook {
         put(TURNOVER, Turnover.FORMAT, turnover);
     }
 
-    /** Fills an order from the best resting ones, at their prices. Returns the quantity that is left. */
+    /** Matches an order against the best resting ones, at their prices. Returns the unfilled quantity. */
     private int match(BookCommand.Order order) {
         int left = order.quantity();
         String side = order.buys() ? ASKS : BIDS;

@@ -3,11 +3,11 @@ package io.murmur.ledger.exchange;
 import io.murmur.ledger.format.RecordFormat;
 
 /**
- * A trader's position in one book. It begins at 0 and may be negative.
+ * A trader's position in one book. It starts at 0 and may be negative.
  *
- * @param orders how many of its orders the book has taken
- * @param last the number of the last of them
- * @param settled orders up to this number are refused
+ * @param orders how many of the trader's orders the book has accepted
+ * @param last the number of the last accepted order
+ * @param settled orders up to this number are rejected
  */
 record TraderAccount(int trader, long cash, long shares, long orders, long last, long settled) {
     static final RecordFormat<TraderAccount> FORMAT = new RecordFormat<>(TraderAccount.class);

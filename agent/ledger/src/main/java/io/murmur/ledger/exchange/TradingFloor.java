@@ -14,21 +14,21 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/** Traders that place random orders and remember which were taken. One floor at a time may use an exchange. */
+/** Simulated traders that place random orders and count the accepted ones. An exchange supports one floor at a time. */
 public final class TradingFloor {
 
-    /** With three shards, each holds five of them. */
+    /** Chosen so that three shards have five symbols each. */
     public static final List<String> SYMBOLS = List.of(
             "COOT", "CROW", "DOVE", "DUCK", "EMU", "GULL", "HAWK", "IBIS", "JAY", "KITE", "KIWI", "LARK", "LOON", "OWL",
             "RAIL");
 
-    /** One trade in so many sells in one book and buys in another. */
+    /** One trade in this many sells in one book and buys in another. */
     private static final int SWAP_ODDS = 100;
 
     private static final int PRICE = 100;
     private static final int SPREAD = 5;
     private static final long PAUSE_NANOS = 100_000_000;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(1);
 
     private record Leg(int book, BookCommand.Order order) {}
 
@@ -40,13 +40,15 @@ public final class TradingFloor {
     private final AtomicLong swaps = new AtomicLong();
     private boolean opened;
 
-    /** Makes a floor that reaches the ledger through a function like {@link Ledger#transact}. */
+    /** Creates a floor that calls the ledger through a function like {@link Ledger#transact}. */
     public TradingFloor(Function<List<LedgerStep>, CompletableFuture<LedgerResult>> transact, long seed) {
         this.transact = transact;
         this.seeds = new SplittableRandom(seed);
     }
 
-    /** Trades for a time, and returns when the fate of every order is known. Traders that fall behind catch up. */
+    /**
+     * Trades for the given time, and returns when every order's outcome is known. Traders that fall behind catch up.
+     */
     public synchronized void trade(int ordersPerSecond, Duration time) {
         if (ordersPerSecond <= 0) {
             throw new IllegalArgumentException("traders place at least one order a second");
@@ -66,7 +68,7 @@ public final class TradingFloor {
                 .join();
     }
 
-    /** Returns how many of this floor's orders were taken so far. Any thread may ask. */
+    /** Returns how many of this floor's orders have been accepted. Thread-safe. */
     public long orders() {
         return orders.get();
     }
@@ -77,7 +79,7 @@ public final class TradingFloor {
         return ExchangeAudit.of(statements(), acknowledged, swaps.get());
     }
 
-    /** Goes on from what earlier floors have left. */
+    /** Resumes from the state that earlier floors left. */
     private void open() {
         if (opened) {
             return;
@@ -99,7 +101,7 @@ public final class TradingFloor {
             while (due - System.nanoTime() > 0) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }
-            List<Leg> legs = invent(trader, random);
+            List<Leg> legs = randomTrade(trader, random);
             if (place(legs)) {
                 legs.forEach(leg -> acknowledged[leg.book][trader]++);
                 orders.addAndGet(legs.size());
@@ -108,7 +110,7 @@ public final class TradingFloor {
         }
     }
 
-    private List<Leg> invent(int trader, SplittableRandom random) {
+    private List<Leg> randomTrade(int trader, SplittableRandom random) {
         long number = numbers.incrementAndGet();
         int book = random.nextInt(SYMBOLS.size());
         int quantity = random.nextInt(1, 11);
@@ -124,7 +126,9 @@ public final class TradingFloor {
                 new Leg(other, new BookCommand.Order(trader, number, true, PRICE + SPREAD - 1, quantity, true, cash)));
     }
 
-    /** Returns whether the orders were taken. In doubt it asks the first book only: the audit checks the other. */
+    /**
+     * Returns whether the orders were accepted. If in doubt, queries only the first book: the audit checks the other.
+     */
     private boolean place(List<Leg> legs) {
         try {
             return transact.apply(legs.stream()
@@ -141,21 +145,21 @@ public final class TradingFloor {
             LedgerStep settle =
                     new BookCommand.Settle(order.trader(), order.number()).at(SYMBOLS.get(legs.getFirst().book));
             return TraderAccount.FORMAT
-                            .decode(insist(List.of(settle)).last().value().toArray())
+                            .decode(retry(List.of(settle)).last().value().toArray())
                             .last()
                     == order.number();
         }
     }
 
     private List<BookStatement> statements() {
-        return insist(SYMBOLS.stream().map(new BookCommand.Inspect()::at).toList()).values().stream()
+        return retry(SYMBOLS.stream().map(new BookCommand.Inspect()::at).toList()).values().stream()
                 .map(value -> BookStatement.FORMAT.decode(value.value().toArray()))
                 .toList();
     }
 
-    /** Repeats steps that do no harm if they are applied twice. */
-    private LedgerResult insist(List<LedgerStep> steps) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    /** Retries idempotent steps until they succeed or time out. */
+    private LedgerResult retry(List<LedgerStep> steps) {
+        long end = System.nanoTime() + RETRY_TIMEOUT.toNanos();
         while (true) {
             try {
                 return transact.apply(steps).join();

@@ -1,6 +1,6 @@
 /**
- * An example of a state machine of one's own: an exchange with one order book for each symbol, traders that use it,
- * and an audit. It needs nothing but the ledger's public interface and an encoding.
+ * An example state machine: an exchange with order books, traders and an audit. It uses only the ledger's public API
+ * and an encoding.
  */
 @NullMarked
 package io.murmur.ledger.exchange;

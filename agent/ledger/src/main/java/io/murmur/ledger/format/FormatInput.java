@@ -26,7 +26,7 @@ final class FormatInput {
         throw new IllegalArgumentException("a number does not end");
     }
 
-    /** Reads a length that the remaining bytes can fill, so that a wrong one allocates nothing. */
+    /** Reads a length and checks it against the remaining bytes, so that a corrupt one allocates nothing. */
     int length() {
         long length = number();
         return (int) Objects.checkIndex(length, array.length - at + 1L);

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.murmur.protocol.wire.Bytes;
 import java.util.Arrays;
 
-/** A growing array of numbers (zigzag varints), and of bytes behind their length. */
+/** A growable buffer of zigzag varints and length-prefixed bytes. */
 final class FormatOutput {
     private byte[] array = new byte[256];
     private int size;

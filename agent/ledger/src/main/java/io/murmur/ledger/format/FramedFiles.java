@@ -24,7 +24,7 @@ public final class FramedFiles {
 
     private FramedFiles() {}
 
-    /** Writes a file and forces it to the disk. A failed write leaves no file. */
+    /** Writes and syncs a file. A failed write leaves no file. */
     public static <T> void write(Path file, RecordFormat<T> format, List<T> values) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
             for (T value : values) {
@@ -54,7 +54,9 @@ public final class FramedFiles {
         }
     }
 
-    /** Returns whether a file exists and has all its frames. It does not decode them, so any release may have written it. */
+    /**
+     * Returns whether a file exists and all its frames are intact. They are not decoded, so this works across releases.
+     */
     public static boolean isIntact(Path file) throws IOException {
         try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
             long size = Files.size(file);
@@ -84,25 +86,25 @@ public final class FramedFiles {
         return out.toByteArray();
     }
 
-    /** Gives a written file its final name, for good. */
+    /** Renames a written file to its final name, atomically and durably. */
     public static void publish(Path draft, Path file) throws IOException {
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         force(requireNonNull(file.toAbsolutePath().getParent()));
     }
 
-    /** Forces a file, or the names in a folder, to the disk. */
+    /** Syncs a file or a directory. */
     public static void force(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path)) {
             channel.force(true);
         }
     }
 
-    /** Returns what a folder holds under names with a prefix. A missing folder holds nothing. */
-    public static List<Path> list(Path folder, String prefix) throws IOException {
-        if (!Files.isDirectory(folder)) {
+    /** Lists the entries of a directory whose names have a prefix. A missing directory counts as empty. */
+    public static List<Path> list(Path directory, String prefix) throws IOException {
+        if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> paths = Files.list(folder)) {
+        try (Stream<Path> paths = Files.list(directory)) {
             return paths.filter(path -> path.toFile().getName().startsWith(prefix))
                     .sorted()
                     .toList();

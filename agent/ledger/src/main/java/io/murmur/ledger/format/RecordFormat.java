@@ -15,10 +15,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * The encoding of a record, derived from its declaration.
+ * A binary codec derived from a record's declaration.
  *
- * <p>A record is its components in order. A sealed interface or an enum is the index of its case. So the declarations
- * are the format: new cases go last, and a released record never changes. Bytes never name a class.
+ * <p>A record is encoded as its components in order, and a sealed interface or an enum as the index of its case. The
+ * declarations are therefore the format: new cases go last, and a released record never changes its layout. Names of
+ * classes and components are not encoded.
  */
 public final class RecordFormat<T> {
     private static final int VERSION = 1;
@@ -58,9 +59,9 @@ public final class RecordFormat<T> {
     }
 
     /**
-     * Reads a value. It shares nothing with the array.
+     * Decodes a value, which shares nothing with the array.
      *
-     * @throws IllegalArgumentException if the bytes are not one whole value
+     * @throws IllegalArgumentException if the bytes are not exactly one value
      */
     public T decode(byte[] bytes) {
         try {
@@ -129,7 +130,7 @@ public final class RecordFormat<T> {
                 in -> codings.get(Math.toIntExact(in.number())).read.apply(in));
     }
 
-    /** Agents run with the slow, native kind of reflection, which saves memory. Method handles are fast all the same. */
+    /** Uses method handles, because agents run with native reflection, which saves memory but is slow. */
     private static Coding ofRecord(Class<?> type) {
         List<RecordComponent> parts = List.of(type.getRecordComponents());
         Coding[] codings =

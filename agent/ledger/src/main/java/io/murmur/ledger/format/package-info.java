@@ -1,4 +1,4 @@
-/** The one binary encoding of messages, log entries and files, and files that survive a crash. */
+/** The binary encoding of messages, log entries and files, and crash-safe file writes. */
 @NullMarked
 package io.murmur.ledger.format;
 

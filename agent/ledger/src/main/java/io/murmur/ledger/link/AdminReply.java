@@ -12,11 +12,11 @@ public sealed interface AdminReply {
     record Described(LedgerPeer leader, List<LedgerPeer> members, long commitIndex, long counter)
             implements AdminReply {}
 
-    /** The leader holds back its responses. It has committed these open transactions as their coordinator. */
+    /** The leader is holding back its responses. It has committed these open transactions as their coordinator. */
     record Held(long counter, List<Long> committed) implements AdminReply {}
 
     record CutPage(ShardAnswer.Scanned rows) implements AdminReply {}
 
-    /** The work goes on. */
+    /** The operation is still in progress. */
     record Pending(String why) implements AdminReply {}
 }

@@ -2,29 +2,29 @@ package io.murmur.ledger.link;
 
 import java.util.List;
 
-/** What backups, restores and erasures ask of a replica. New cases go last. Older releases answer none of them. */
+/** A backup, restore or erasure request to a replica. New cases go last. Release 0.2 supports none of them. */
 public sealed interface AdminRequest {
 
-    /** Asks whether the agent knows these requests, and the log entries of a restore. */
+    /** Checks that the agent supports these requests, and the log entries of a restore. */
     record Probe() implements AdminRequest {}
 
-    /** Asks a leader for its members and its progress. */
+    /** Requests a leader's members and progress. */
     record Describe() implements AdminRequest {}
 
     /**
-     * Asks a leader to hold back its responses and to keep a cut of its rows.
+     * Makes a leader hold back its responses and retain a cut of its rows.
      *
      * @param records whether the cut has all rows; if not, it has the keys with the prefix
      */
     record Hold(long cut, boolean records, String prefix) implements AdminRequest {}
 
-    /** Ends a hold, and names the open transactions that have committed. It is done only if the hold had no gap. */
+    /** Releases a hold, and lists the open transactions that have committed. Fails if the hold was interrupted. */
     record Resume(long cut, List<Long> committed) implements AdminRequest {}
 
     record ReadCut(long cut, String after, int limit, int bytes) implements AdminRequest {}
 
     record DropCut(long cut) implements AdminRequest {}
 
-    /** Asks a replica to erase the values that were deleted up to an index. It is repeated until it is done. */
+    /** Makes a replica erase the values that were deleted up to an index. Repeated until it is confirmed. */
     record Erase(long index) implements AdminRequest {}
 }

@@ -35,7 +35,7 @@ import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
 
-/** A P-256 key that follows from a secret of the swarm, in the self-signed certificate that TLS asks for. */
+/** A P-256 key derived from a swarm secret, with the self-signed certificate that TLS requires. */
 record DerivedCertificate(PrivateKey key, X509Certificate certificate) {
 
     static DerivedCertificate of(Bytes secret) {
@@ -84,9 +84,9 @@ record DerivedCertificate(PrivateKey key, X509Certificate certificate) {
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(key);
         signature.update(body.getEncoded());
-        byte[] whole =
+        byte[] encoded =
                 new DERSequence(new ASN1Encodable[] {body, algorithm, new DERBitString(signature.sign())}).getEncoded();
         return (X509Certificate)
-                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(whole));
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
     }
 }

@@ -7,31 +7,31 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
-/** Passes on the messages of a call, and ends the call at the first one that is refused. */
+/** Forwards the messages of a call, and closes the call at the first one that is rejected. */
 public final class GuardedListener<Q> extends SimpleForwardingServerCallListener<Q> {
     private final ServerCall<Q, ?> call;
-    private final Status refusal;
+    private final Status rejection;
     private final Function<Q, @Nullable Q> admit;
-    private boolean refused;
+    private boolean rejected;
 
-    /** Makes a listener whose {@code admit} returns the message to pass on, or null to refuse it. */
+    /** Creates a listener. {@code admit} returns the message to forward, or null to reject it. */
     public GuardedListener(
-            ServerCall<Q, ?> call, ServerCall.Listener<Q> next, Status refusal, Function<Q, @Nullable Q> admit) {
+            ServerCall<Q, ?> call, ServerCall.Listener<Q> next, Status rejection, Function<Q, @Nullable Q> admit) {
         super(next);
         this.call = call;
-        this.refusal = refusal;
+        this.rejection = rejection;
         this.admit = admit;
     }
 
     @Override
     public void onMessage(Q message) {
-        if (refused) {
+        if (rejected) {
             return;
         }
         Q admitted = admit.apply(message);
         if (admitted == null) {
-            refused = true;
-            call.close(refusal, new Metadata());
+            rejected = true;
+            call.close(rejection, new Metadata());
         } else {
             super.onMessage(admitted);
         }
@@ -39,7 +39,7 @@ public final class GuardedListener<Q> extends SimpleForwardingServerCallListener
 
     @Override
     public void onHalfClose() {
-        if (!refused) {
+        if (!rejected) {
             super.onHalfClose();
         }
     }

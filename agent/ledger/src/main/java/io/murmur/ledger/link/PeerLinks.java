@@ -33,7 +33,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/** The connections to other agents, and the service that answers theirs. */
+/** The gRPC connections to other agents, and the service for incoming requests. */
 public final class PeerLinks implements AutoCloseable {
     public static final int MESSAGE_BYTES_MAX = 16 << 20;
 
@@ -47,15 +47,15 @@ public final class PeerLinks implements AutoCloseable {
             .build();
 
     private record Connection(
-            ManagedChannel channel, AtomicLong triedNanos, AtomicLong begunNanos, AtomicBoolean used) {
-        /** Left alone, gRPC waits up to two minutes between attempts, and for ever in a handshake that has fallen silent. */
-        void hurry() {
+            ManagedChannel channel, AtomicLong triedNanos, AtomicLong connectStartNanos, AtomicBoolean used) {
+        /** By default, gRPC backs off for up to two minutes, and waits for ever on a stalled handshake. */
+        void reconnectIfStalled() {
             long now = System.nanoTime();
             ConnectivityState state = channel.getState(false);
             if (state == ConnectivityState.READY || state == ConnectivityState.IDLE) {
-                begunNanos.set(now);
-            } else if (now - begunNanos.get() > HANDSHAKE_NANOS) {
-                begunNanos.set(now);
+                connectStartNanos.set(now);
+            } else if (now - connectStartNanos.get() > HANDSHAKE_NANOS) {
+                connectStartNanos.set(now);
                 channel.enterIdle();
             } else if (state == ConnectivityState.TRANSIENT_FAILURE && now - triedNanos.get() > RECONNECT_NANOS) {
                 triedNanos.set(now);
@@ -72,10 +72,10 @@ public final class PeerLinks implements AutoCloseable {
         this.tls = tls;
     }
 
-    /** Returns the service that hands requests to a function, which must not block. */
-    public static ServerServiceDefinition service(Function<PeerRequest, CompletableFuture<PeerReply>> answer) {
+    /** Returns a service that passes requests to a handler, which must not block. */
+    public static ServerServiceDefinition service(Function<PeerRequest, CompletableFuture<PeerReply>> handler) {
         ServerCalls.UnaryMethod<PeerRequest, PeerReply> method = (request, caller) -> {
-            var _ = answer.apply(request).whenComplete((reply, failure) -> {
+            var _ = handler.apply(request).whenComplete((reply, failure) -> {
                 if (failure == null) {
                     caller.onNext(reply);
                     caller.onCompleted();
@@ -90,7 +90,7 @@ public final class PeerLinks implements AutoCloseable {
                 .build();
     }
 
-    /** Sends a request if there is a connection. If not, it declines, so that the caller knows that nothing was sent. */
+    /** Sends a request if connected. Otherwise returns {@code Declined}, so the caller knows that nothing was sent. */
     public CompletableFuture<PeerReply> send(String address, PeerRequest request, Duration timeout) {
         ManagedChannel channel = channel(address);
         if (channel == null || channel.getState(true) != ConnectivityState.READY) {
@@ -100,8 +100,8 @@ public final class PeerLinks implements AutoCloseable {
     }
 
     /**
-     * Connects, asks and waits. A request that the other agent cannot parse, because its release is older, is rejected as
-     * invalid. Any other failure counts as declined, so the request must be idempotent.
+     * Connects, sends a request and waits. Returns {@code Rejected} if the peer's release is too old to parse it. Any
+     * other failure returns {@code Declined}, so the request must be idempotent.
      */
     public PeerReply ask(String address, PeerRequest request, Duration timeout) {
         ManagedChannel channel = channel(address);
@@ -115,7 +115,7 @@ public final class PeerLinks implements AutoCloseable {
 
     private static PeerReply failed(String address, Throwable failure) {
         Status status = Status.fromThrowable(failure);
-        // A status that the other side has sent has no cause.
+        // A status sent by the peer has no cause.
         if (status.getCode() == Status.Code.UNKNOWN && status.getCause() == null) {
             return new PeerReply.Rejected(
                     LedgerException.Reason.INVALID, address + " does not know this request; its release may be older");
@@ -143,7 +143,7 @@ public final class PeerLinks implements AutoCloseable {
             @Override
             public void onError(Throwable failure) {
                 if (Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED) {
-                    // TCP needs minutes to notice a cut. A new connection tells at once.
+                    // TCP takes minutes to detect a partition, whereas a new connection fails fast.
                     channel.enterIdle();
                 }
                 reply.completeExceptionally(failure);
@@ -152,7 +152,7 @@ public final class PeerLinks implements AutoCloseable {
             @Override
             public void onCompleted() {}
         };
-        // A call inherits the deadline of the call on whose thread it is made, unless it has a context of its own.
+        // Without its own context, a call inherits the deadline of the call that this thread is serving.
         Context.ROOT.run(() -> ClientCalls.asyncUnaryCall(channel.newCall(ASK, options), request, observer));
         return reply;
     }
@@ -166,7 +166,7 @@ public final class PeerLinks implements AutoCloseable {
             connection = connections.computeIfAbsent(address, this::connect);
             connection.used.set(true);
         }
-        connection.hurry();
+        connection.reconnectIfStalled();
         return connection.channel;
     }
 
@@ -189,7 +189,7 @@ public final class PeerLinks implements AutoCloseable {
         remove(connection -> !connection.used.getAndSet(false)).forEach(ManagedChannel::shutdown);
     }
 
-    /** Closes all connections once their requests are answered. Further requests open new ones. */
+    /** Closes all connections once their pending requests complete. Later requests open new ones. */
     public void renew() {
         remove(_ -> true).forEach(ManagedChannel::shutdown);
     }

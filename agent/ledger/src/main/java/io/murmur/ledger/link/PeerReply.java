@@ -9,17 +9,17 @@ import io.murmur.ledger.state.ChangeFeed;
 import io.murmur.ledger.state.ShardAnswer;
 import java.util.List;
 
-/** The reply to a {@link PeerRequest}. New cases go last. If none comes, the request may still have had its effect. */
+/** The reply to a {@link PeerRequest}. New cases go last. A request without a reply may still have taken effect. */
 public sealed interface PeerReply {
     RecordFormat<PeerReply> FORMAT = new RecordFormat<>(PeerReply.class);
 
-    /** The request was not taken, and had no effect. */
+    /** The request was not accepted, and had no effect. */
     record Declined(String why) implements PeerReply {}
 
-    /** The request had no effect, and belongs to this leader. */
+    /** A redirect to the leader. The request had no effect. */
     record Elsewhere(LedgerPeer leader) implements PeerReply {}
 
-    /** No other agent would answer differently. */
+    /** A final error: retrying at another agent would not help. */
     record Rejected(LedgerException.Reason reason, String message) implements PeerReply {}
 
     record Done() implements PeerReply {}

@@ -5,9 +5,9 @@ import io.murmur.ledger.format.RecordFormat;
 import io.murmur.ledger.state.CommandBatch;
 
 /**
- * What one agent asks another.
+ * A request from one agent to another.
  *
- * @param to the id of the member that is meant; another one at the same address refuses
+ * @param to the id of the intended member; any other member at that address declines
  */
 public record PeerRequest(String to, String ledger, int shard, Body body) {
     static final RecordFormat<PeerRequest> FORMAT = new RecordFormat<>(PeerRequest.class);
@@ -15,30 +15,33 @@ public record PeerRequest(String to, String ledger, int shard, Body body) {
     /** The kinds of request. New cases go last. */
     public sealed interface Body {}
 
-    /** Asks a leader to apply commands. */
+    /** Submits commands to a leader. */
     public record Submit(CommandBatch parcel) implements Body {}
 
-    /** Asks a leader for changes. It waits a second at most for the first. */
+    /** Long-polls a leader for changes, for at most a second. */
     public record Follow(String prefix, long after) implements Body {}
 
-    /** Asks a leader for a proof under a root at this position or a later one, or of a past version unless that is 0. */
+    /**
+     * Requests a proof from a leader: under a root at or after {@code position}, or of {@code version} if that is not
+     * 0.
+     */
     public record Prove(String key, long position, long version) implements Body {}
 
-    /** Asks a founder to let only this member found a ledger. */
+    /** Requests a founder's promise to let only this member found a ledger. */
     public record Pledge(String founder, LedgerSettings.Layout layout) implements Body {}
 
-    /** Asks for the charter. */
+    /** Requests the charter. */
     public record ShowCharter() implements Body {}
 
-    /** Asks for an empty replica. The leader's log had this term and index. */
+    /** Makes an agent create an empty replica. The term and index are those of the leader's log. */
     public record Invite(long term, long index) implements Body {}
 
-    /** Says that the agent was no member at this committed index. */
+    /** Notifies an agent that it was not a member as of this committed index. */
     public record Dismiss(long index) implements Body {}
 
-    /** Asks for the state of a replica. */
+    /** Requests the state of a replica. */
     public record Inspect() implements Body {}
 
-    /** Asks for a part in a backup, a restore or an erasure. */
+    /** Wraps a backup, restore or erasure request. */
     public record Admin(AdminRequest request) implements Body {}
 }

@@ -10,7 +10,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
-/** Refuses messages on a connection whose key has been removed. TLS checks a key only at the handshake. */
+/** Rejects messages on a connection whose key has been removed. TLS checks a key only at the handshake. */
 public record RemovedKeyGuard(SwarmTls tls) implements ServerInterceptor {
     private static final Status REMOVED =
             Status.UNAUTHENTICATED.withDescription("the key of this connection is removed");

@@ -7,8 +7,8 @@ import java.util.List;
  * The state of a running replica, as it reports it to other agents.
  *
  * @param leader the id of the leader that it follows, its own id if it leads, or empty
- * @param settled whether no change of the members is under way
- * @param commits the commit index of each member, as far as this replica has heard
+ * @param settled whether no membership change is in progress
+ * @param commits each member's commit index, as last seen by this replica
  */
 public record ReplicaReport(
         String leader,
@@ -19,6 +19,6 @@ public record ReplicaReport(
         long appliedIndex,
         List<MemberCommit> commits) {
 
-    /** The commit index of the member with an id. */
+    /** One member's commit index, by member id. */
     public record MemberCommit(String member, long index) {}
 }

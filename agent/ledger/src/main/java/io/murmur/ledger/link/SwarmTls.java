@@ -25,8 +25,8 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mutual TLS 1.3 in which both sides prove that they know a secret of the swarm. Only the public key of a certificate
- * counts, so neither host names nor clocks can break a connection. Each handshake reads the secrets anew.
+ * Mutual TLS 1.3 in which both sides prove that they know a swarm secret. Only a certificate's public key is checked,
+ * so neither host names nor clocks can break a connection. Each handshake rereads the secrets.
  */
 public final class SwarmTls {
     private final Supplier<List<Bytes>> secrets;
@@ -52,7 +52,7 @@ public final class SwarmTls {
         return client;
     }
 
-    /** Makes the next connections prove their keys. A resumed session would go on under those of its first handshake. */
+    /** Forces full handshakes. A resumed session would continue under the keys of its first handshake. */
     public void forgetSessions() {
         if (client != null && !(client.sessionContext() instanceof OpenSslSessionContext)) {
             SSLSessionContext sessions = client.sessionContext();
@@ -64,20 +64,20 @@ public final class SwarmTls {
 
     private GrpcTlsConfig config() {
         return GrpcTlsConfig.newBuilder()
-                .setKeyManager(new Proving())
-                .setTrustManager(new Checking())
+                .setKeyManager(new SwarmKeyManager())
+                .setTrustManager(new SwarmTrustManager())
                 .setMutualTls(true)
                 .setProtocols("TLSv1.3")
                 .setSslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                 .build();
     }
 
-    /** Reads the secrets anew, and returns a name for each. The one in use is first. */
+    /** Rereads the secrets, and returns an alias for each, starting with the one in use. */
     public List<String> refresh() {
         return current().stream().map(DerivedCertificate::alias).toList();
     }
 
-    /** Returns whether the secret behind a key was held at the last reading. */
+    /** Returns whether a key derives from one of the secrets as last read. */
     boolean holds(PublicKey key) {
         for (DerivedCertificate each : derived) {
             if (each.certificate().getPublicKey().equals(key)) {
@@ -100,7 +100,7 @@ public final class SwarmTls {
         return current().stream().filter(each -> each.alias().equals(alias)).findAny();
     }
 
-    private final class Proving extends X509ExtendedKeyManager {
+    private final class SwarmKeyManager extends X509ExtendedKeyManager {
         @Override
         public String chooseEngineClientAlias(String[] types, Principal[] issuers, SSLEngine engine) {
             return current().getFirst().alias();
@@ -142,7 +142,7 @@ public final class SwarmTls {
         }
     }
 
-    private final class Checking extends X509ExtendedTrustManager {
+    private final class SwarmTrustManager extends X509ExtendedTrustManager {
         private void check(X509Certificate[] chain) throws CertificateException {
 
             if (chain.length == 0 || find(DerivedCertificate.aliasOf(chain[0])).isEmpty()) {

@@ -1,4 +1,4 @@
-/** How agents talk beside Raft's own messages: one gRPC method on the same port, under the same TLS. */
+/** Requests between agents, and TLS. One gRPC method shares Raft's port and TLS configuration. */
 @NullMarked
 package io.murmur.ledger.link;
 

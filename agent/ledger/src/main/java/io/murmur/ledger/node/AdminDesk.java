@@ -20,7 +20,7 @@ final class AdminDesk implements AdminLinks.Agents {
     private final NodeContext node;
     private final Charter charter;
     private final List<ReplicaSlot> slots;
-    private final PeerRequestHandler desk;
+    private final PeerRequestHandler handler;
     private final LedgerAdmin admin;
     private final List<ReplicaAdmin> replicas;
 
@@ -28,27 +28,27 @@ final class AdminDesk implements AdminLinks.Agents {
             NodeContext node,
             Charter charter,
             List<ReplicaSlot> slots,
-            PeerRequestHandler desk,
+            PeerRequestHandler handler,
             ShardLanes lanes,
             ShardRoutes routes) {
         this.node = node;
         this.charter = charter;
         this.slots = slots;
-        this.desk = desk;
+        this.handler = handler;
         AdminLinks links = new AdminLinks(
                 charter, lanes, routes, this, node.settings().pacing().deadline());
         admin = new LedgerAdmin(links);
         replicas = slots.stream()
                 .map(slot -> new ReplicaAdmin(node.settings(), links, node.self(), slot.shard(), slot::replica))
                 .toList();
-        desk.administer(replicas);
+        handler.administer(replicas);
     }
 
-    void start(PeriodicTasks chores) {
+    void start(PeriodicTasks tasks) {
         for (ReplicaSlot slot : slots) {
             ReplicaAdmin replica = replicas.get(slot.shard());
-            chores.repeat("erasing deleted values", slot.shard(), LedgerTrouble.Cause.STORAGE, 250, replica::erase);
-            chores.repeat("tracking backups and restores", slot.shard(), LedgerTrouble.Cause.DEGRADED, 1000, () -> {
+            tasks.repeat("erasing deleted values", slot.shard(), LedgerTrouble.Cause.STORAGE, 250, replica::erase);
+            tasks.repeat("tracking backups and restores", slot.shard(), LedgerTrouble.Cause.DEGRADED, 1000, () -> {
                 replica.expire();
                 boolean restoring = slot.replica()
                         .filter(running -> running.read(ShardState::isRestoring))
@@ -67,7 +67,7 @@ final class AdminDesk implements AdminLinks.Agents {
     public PeerReply ask(LedgerPeer peer, int shard, AdminRequest request) {
         PeerRequest.Body body = new PeerRequest.Admin(request);
         return peer.id().equals(node.self().id())
-                ? desk.answer(new PeerRequest(peer.id(), charter.ledger(), shard, body))
+                ? handler.answer(new PeerRequest(peer.id(), charter.ledger(), shard, body))
                         .join()
                 : node.ask(peer, shard, body);
     }

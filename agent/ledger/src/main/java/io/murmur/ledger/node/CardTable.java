@@ -14,10 +14,10 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The cards of all agents, as the swarm last showed them. */
+/** The member records of all agents, as last read from the swarm. */
 final class CardTable {
 
-    /** A card, and since when its agent has been alive or dead. */
+    /** A member record, and when its agent last became alive or dead. */
     record Seen(AgentCard card, Bytes encoded, boolean alive, long sinceNanos) {
         Duration age() {
             return Duration.ofNanos(System.nanoTime() - sinceNanos);
@@ -28,9 +28,11 @@ final class CardTable {
     private static final int FORGOTTEN_MAX = 1024;
 
     private final LedgerSwarm swarm;
-    private final Duration memory;
+    private final Duration retention;
 
-    /** The last addresses of agents whose cards are gone, by id. Raft may still reach a member that gossip has lost. */
+    /**
+     * The last addresses of agents whose records are gone, by id. Raft may still reach a member that gossip has lost.
+     */
     private final SequencedMap<String, LedgerPeer> forgotten = new LinkedHashMap<>();
 
     private volatile Map<String, Seen> byName = Map.of();
@@ -38,13 +40,13 @@ final class CardTable {
     private Bytes announced = Bytes.NONE;
     private long announcedNanos;
 
-    /** Makes a table in which an agent that the swarm has forgotten counts as dead for the time {@code memory}. */
-    CardTable(LedgerSwarm swarm, Duration memory) {
+    /** Creates a table. An agent that disappears from the swarm is retained as dead for {@code retention}. */
+    CardTable(LedgerSwarm swarm, Duration retention) {
         this.swarm = swarm;
-        this.memory = memory;
+        this.retention = retention;
     }
 
-    /** Reads the swarm's cards, and announces this agent's if the swarm lacks it. One thread calls it. */
+    /** Reads the swarm's records, and publishes this agent's if it is missing or stale. Called by one thread. */
     void refresh(AgentCard own) {
         long now = System.nanoTime();
         Map<String, Seen> next = new TreeMap<>();
@@ -60,7 +62,7 @@ final class CardTable {
             swarm.announce(encoded);
         }
         byName.forEach((name, old) -> {
-            if (old.alive || old.age().compareTo(memory) < 0) {
+            if (old.alive || old.age().compareTo(retention) < 0) {
                 next.putIfAbsent(name, new Seen(old.card, old.encoded, false, old.alive ? now : old.sinceNanos));
             } else if (!next.containsKey(name)) {
                 rememberAddress(old.card.peer());
@@ -93,7 +95,7 @@ final class CardTable {
         }
     }
 
-    /** Returns a member with the address on its latest card, or unchanged if this agent has seen none. */
+    /** Returns a member with its latest advertised address, or unchanged if none is known. */
     LedgerPeer locate(LedgerPeer peer) {
         Seen seen = byName.get(peer.name());
         if (seen != null && seen.card.peer().equals(peer)) {
@@ -116,7 +118,7 @@ final class CardTable {
         return all().stream().filter(Seen::alive).map(Seen::card);
     }
 
-    /** Returns the agents that say they hold a shard. The dead are among them, because the swarm may be wrong. */
+    /** Returns the agents that advertise a replica of a shard. Includes dead ones, because gossip may be wrong. */
     List<LedgerPeer> holders(String ledger, int shard) {
         return all().stream()
                 .map(Seen::card)
@@ -125,7 +127,7 @@ final class CardTable {
                 .toList();
     }
 
-    /** Returns for how long no new agent has appeared. */
+    /** Returns the time since a new agent last appeared. */
     Duration calm() {
         return Duration.ofNanos(System.nanoTime() - changedNanos);
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The parts that an agent has once it knows its ledger. */
+/** The components that an agent runs once it has joined a ledger. */
 final class JoinedLedger {
     private final NodeContext node;
     private final RaftHost host;
@@ -29,9 +29,9 @@ final class JoinedLedger {
     private final List<ShardInspector> inspectors;
     private final LeaderFinder finder;
     private final ShardLanes lanes;
-    private final AdminDesk adminDesk;
+    private final AdminDesk adminService;
 
-    JoinedLedger(NodeContext node, RaftHost host, Charter charter, PeerRequestHandler desk) {
+    JoinedLedger(NodeContext node, RaftHost host, Charter charter, PeerRequestHandler handler) {
         this.node = node;
         this.host = host;
         this.charter = charter;
@@ -41,40 +41,40 @@ final class JoinedLedger {
         inspectors = slots.stream()
                 .map(slot -> new ShardInspector(node, charter, slot))
                 .toList();
-        finder = new LeaderFinder(node, charter, slots, desk::answer);
+        finder = new LeaderFinder(node, charter, slots, handler::answer);
         lanes = new ShardLanes(charter, finder, node.electionTimeouts(2));
-        adminDesk = new AdminDesk(node, charter, slots, desk, lanes, finder);
+        adminService = new AdminDesk(node, charter, slots, handler, lanes, finder);
     }
 
-    void start(PeriodicTasks chores) {
+    void start(PeriodicTasks tasks) {
         LedgerTrouble.Cause degraded = LedgerTrouble.Cause.DEGRADED;
-        chores.repeat("ending late requests", -1, degraded, 50, lanes::expire);
-        chores.repeat("reconnecting", -1, degraded, 2000, this::keepConnected);
-        chores.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers);
-        chores.repeat("weighing the replicas", -1, degraded, 1000, this::weighReplicas);
-        adminDesk.start(chores);
+        tasks.repeat("expiring requests", -1, degraded, 50, lanes::expire);
+        tasks.repeat("reconnecting", -1, degraded, 2000, this::keepConnected);
+        tasks.repeat("comparing ledgers", -1, degraded, 1000, this::findOtherLedgers);
+        tasks.repeat("checking the heap", -1, degraded, 1000, this::checkHeap);
+        adminService.start(tasks);
         for (ReplicaSlot slot : slots) {
-            ShardKeeper keeper = new ShardKeeper(node, slot, lanes);
-            chores.repeat("keeping the replica", slot.shard(), LedgerTrouble.Cause.STORAGE, 200, slot::tend);
-            chores.repeat("taking a snapshot", slot.shard(), LedgerTrouble.Cause.STORAGE, 500, slot::compact);
-            chores.repeat("moving a replica", slot.shard(), degraded, 250, new ShardMover(node, charter, slot)::tend);
-            chores.repeat("ending sessions and transactions", slot.shard(), degraded, 250, keeper::tend);
-            chores.repeat("checking the members", slot.shard(), degraded, 1000, inspectors.get(slot.shard())::monitor);
-            chores.repeat("hashing", slot.shard(), degraded, 1000, keeper::tellRoot);
+            ShardKeeper maintenance = new ShardKeeper(node, slot, lanes);
+            tasks.repeat("running the replica", slot.shard(), LedgerTrouble.Cause.STORAGE, 200, slot::tend);
+            tasks.repeat("taking a snapshot", slot.shard(), LedgerTrouble.Cause.STORAGE, 500, slot::compact);
+            tasks.repeat("moving a replica", slot.shard(), degraded, 250, new ShardMover(node, charter, slot)::tend);
+            tasks.repeat("expiring sessions and transactions", slot.shard(), degraded, 250, maintenance::tend);
+            tasks.repeat("checking the members", slot.shard(), degraded, 1000, inspectors.get(slot.shard())::monitor);
+            tasks.repeat("hashing", slot.shard(), degraded, 1000, maintenance::tellRoot);
         }
     }
 
     /**
-     * Keeps Raft's connections to all fellow members open, so that an election waits for no handshake. One is renewed
-     * if it fails both before and after its member has answered on another.
+     * Keeps Raft's connections to all peers open, so that an election needs no handshake. Reopens a connection that
+     * fails both before and after its peer has responded on another one.
      */
     private void keepConnected() {
-        Set<LedgerPeer> fellows = new HashSet<>();
+        Set<LedgerPeer> peers = new HashSet<>();
         slots.forEach(slot -> slot.replica()
-                .ifPresent(replica -> fellows.addAll(replica.group().members())));
-        fellows.remove(node.self());
-        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
-            fellows.forEach(peer -> together.execute(() -> {
+                .ifPresent(replica -> peers.addAll(replica.group().members())));
+        peers.remove(node.self());
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            peers.forEach(peer -> executor.execute(() -> {
                 if (!host.probe(peer)
                         && node.ask(peer, 0, new PeerRequest.ShowCharter()) instanceof PeerReply.Chartered
                         && !host.probe(peer)) {
@@ -99,8 +99,8 @@ final class JoinedLedger {
                         "the swarm has a second ledger, at " + others);
     }
 
-    /** Replicas must take the same writes whatever their heaps, so a small heap can only be reported. */
-    private void weighReplicas() {
+    /** Replicas must accept the same writes regardless of heap size, so a small heap can only be reported. */
+    private void checkHeap() {
         long needed = slots.stream()
                 .flatMap(slot -> slot.replica().stream())
                 .mapToLong(replica -> replica.sizes().heapBytes())
@@ -116,7 +116,7 @@ final class JoinedLedger {
     }
 
     LedgerAdmin admin() {
-        return adminDesk.admin();
+        return adminService.admin();
     }
 
     ShardLanes lanes() {
@@ -129,12 +129,12 @@ final class JoinedLedger {
 
     LedgerStatus status() {
         List<LedgerStatus.OfShard> shards = slots.stream()
-                .map(slot -> slot.replica().map(ShardReplica::status).orElseGet(() -> hearsay(slot.shard())))
+                .map(slot -> slot.replica().map(ShardReplica::status).orElseGet(() -> remoteStatus(slot.shard())))
                 .toList();
         return new LedgerStatus(charter.ledger(), shards, node.troubles().all());
     }
 
-    /** Returns the status after asking the replicas of all shards. */
+    /** Returns the status after querying the replicas of all shards. */
     LedgerStatus inspect() {
         List<CompletableFuture<ShardInspector.Finding>> pending = inspectors.stream()
                 .map(inspector -> CompletableFuture.supplyAsync(inspector::inspect, Thread::startVirtualThread))
@@ -159,7 +159,7 @@ final class JoinedLedger {
         return new LedgerStatus(charter.ledger(), shards, troubles);
     }
 
-    private LedgerStatus.OfShard hearsay(int shard) {
+    private LedgerStatus.OfShard remoteStatus(int shard) {
         String leader = finder.leader(shard).map(LedgerPeer::name).orElse("");
         List<String> holders = node.cards().holders(charter.ledger(), shard).stream()
                 .map(LedgerPeer::name)
@@ -173,10 +173,10 @@ final class JoinedLedger {
 
     void close() {
         lanes.close();
-        // A handover that fails costs the others an election and nothing else, so no result is read.
-        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
+        // The results are ignored: a failed leadership transfer only costs an election.
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             for (ReplicaSlot slot : slots) {
-                var _ = together.submit(() -> {
+                var _ = executor.submit(() -> {
                     slot.close();
                     return slot;
                 });

@@ -5,7 +5,7 @@ import io.murmur.ledger.raft.RaftHost;
 import java.io.IOException;
 import java.util.List;
 
-/** Opens this agent's connections anew when the swarm's keys change, so that none rests on a key that is removed. */
+/** Reopens this agent's connections when the swarm's keys change, so that none depends on a removed key. */
 final class KeyFollower {
     private final NodeContext node;
     private final RaftHost host;

@@ -17,7 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Sends a request to the member that last answered or was last named. After a failure it tries any member. */
+/** Routes a request to the last known leader. After a failure, it tries a random member. */
 final class LeaderFinder implements ShardRoutes {
     private final NodeContext node;
     private final Charter charter;

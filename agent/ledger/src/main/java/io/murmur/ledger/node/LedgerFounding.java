@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * How an agent comes to a ledger: it adopts the charter of any agent that has one, or waits for the founders.
+ * Bootstraps the ledger: adopts the charter of any agent that has one, or waits for the founders.
  *
- * <p>Only the first founder by name writes a charter, and only once. It needs the pledge of every other founder. A
- * founder pledges to one disk of the first founder, for good. So there is no second charter while any founder keeps
- * its disk, however the network is cut.
+ * <p>Only the first founder by name writes a charter, and only once. It needs a pledge from every other founder. A
+ * founder pledges permanently to one member id, and so to one disk. No network partition can therefore produce a second
+ * charter while any founder retains its disk.
  */
 final class LedgerFounding {
     private final NodeContext node;
@@ -28,14 +28,16 @@ final class LedgerFounding {
         this.layout = node.settings().founding();
     }
 
-    /** Tries once. Returns what the agent waits for, which is only of use if it still has no charter. */
+    /**
+     * Makes one attempt. Returns what the agent is waiting for, which is meaningful only if it still has no charter.
+     */
     String advance() throws IOException {
         List<AgentCard> members =
                 node.cards().alive().filter(card -> !card.ledger().isEmpty()).toList();
         if (!members.isEmpty()) {
             LedgerPeer peer = members.get(ThreadLocalRandom.current().nextInt(members.size()))
                     .peer();
-            return hear(peer, node.ask(peer, 0, new PeerRequest.ShowCharter()));
+            return onReply(peer, node.ask(peer, 0, new PeerRequest.ShowCharter()));
         }
         if (layout.founders().isEmpty()) {
             return "no agent of the swarm has a ledger, and this one knows no founders";
@@ -59,7 +61,7 @@ final class LedgerFounding {
             PeerReply reply =
                     founder.peer().equals(node.self()) ? pledge(request) : node.ask(founder.peer(), 0, request);
             if (!(reply instanceof PeerReply.Done)) {
-                return hear(founder.peer(), reply);
+                return onReply(founder.peer(), reply);
             }
         }
         node.file()
@@ -71,7 +73,7 @@ final class LedgerFounding {
         return "";
     }
 
-    private String hear(LedgerPeer peer, PeerReply reply) throws IOException {
+    private String onReply(LedgerPeer peer, PeerReply reply) throws IOException {
         if (reply instanceof PeerReply.Chartered(Charter charter)) {
             node.file().adopt(charter);
         }
@@ -83,13 +85,13 @@ final class LedgerFounding {
             return showCharter();
         }
         if (!request.layout().equals(layout)) {
-            return new PeerReply.Declined("it is told other founders, shards, replicas or sizes: " + layout);
+            return new PeerReply.Declined("it is configured with different founders, shards, replicas or sizes: " + layout);
         }
         return node.file().pledge(request.founder())
                 ? new PeerReply.Done()
                 : new PeerReply.Declined(
                         "it is pledged to an earlier founding; start the agent that may hold that ledger, or, if it was never"
-                                + " founded, move this founder's folder \"ledger\" aside");
+                                + " founded, move this founder's directory \"ledger\" aside");
     }
 
     PeerReply showCharter() {

@@ -24,13 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One agent's part in the ledger, from its start until it is closed. */
+/** Runs the ledger at one agent. */
 public final class LedgerNode implements AutoCloseable {
     private final NodeContext node;
     private final LedgerFounding founding;
-    private final PeerRequestHandler desk;
+    private final PeerRequestHandler handler;
     private final RaftHost host;
-    private final PeriodicTasks chores;
+    private final PeriodicTasks tasks;
     private final KeyFollower keys;
     private volatile @Nullable JoinedLedger joined;
     private volatile String awaited = "this agent has just started";
@@ -49,17 +49,17 @@ public final class LedgerNode implements AutoCloseable {
                 new TroubleBoard(swarm::observe),
                 swarm::observe);
         founding = new LedgerFounding(node);
-        desk = new PeerRequestHandler(node, founding);
-        host = new RaftHost(settings, file.self(), tls, PeerLinks.service(desk::answer));
+        handler = new PeerRequestHandler(node, founding);
+        host = new RaftHost(settings, file.self(), tls, PeerLinks.service(handler::answer));
         keys = new KeyFollower(node, host, tls);
-        chores = new PeriodicTasks(node.troubles());
+        tasks = new PeriodicTasks(node.troubles());
     }
 
     /**
-     * Opens the directory and listens. It does not wait for other agents.
+     * Opens the directory and starts listening. Does not wait for other agents.
      *
      * @throws IOException with one line for the operator, if the directory or the address cannot be used
-     * @throws IllegalArgumentException if a state machine has no proper name of its own
+     * @throws IllegalArgumentException if a state machine's name is invalid or not unique
      */
     public static LedgerNode start(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines)
             throws IOException {
@@ -74,7 +74,7 @@ public final class LedgerNode implements AutoCloseable {
         LedgerNode started = null;
         try {
             started = new LedgerNode(settings, swarm, List.copyOf(machines), file);
-            started.begin();
+            started.startTasks();
             return started;
         } catch (IOException | RuntimeException e) {
             if (started != null) {
@@ -85,26 +85,26 @@ public final class LedgerNode implements AutoCloseable {
         }
     }
 
-    private void begin() throws IOException {
+    private void startTasks() throws IOException {
         host.listen();
         node.cards().refresh(node.ownCard());
         RaftRedirects redirects = host.redirect(node.cards()::locate);
-        chores.repeat("following addresses", -1, LedgerTrouble.Cause.DEGRADED, 250, redirects::closeOutdated);
+        tasks.repeat("following addresses", -1, LedgerTrouble.Cause.DEGRADED, 250, redirects::closeOutdated);
         node.file().charter().ifPresent(this::join);
-        chores.repeat(
+        tasks.repeat(
                 "reading the swarm",
                 -1,
                 LedgerTrouble.Cause.DEGRADED,
                 100,
                 () -> node.cards().refresh(node.ownCard()));
-        chores.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep);
-        chores.repeat("following the keys", -1, LedgerTrouble.Cause.DEGRADED, 250, keys::look);
+        tasks.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep);
+        tasks.repeat("following the keys", -1, LedgerTrouble.Cause.DEGRADED, 250, keys::look);
         if (joined == null) {
-            chores.repeat("joining the ledger", -1, LedgerTrouble.Cause.STORAGE, 200, this::seek);
+            tasks.repeat("joining the ledger", -1, LedgerTrouble.Cause.STORAGE, 200, this::tryJoin);
         }
     }
 
-    private void seek() throws IOException {
+    private void tryJoin() throws IOException {
         if (joined == null) {
             awaited = founding.advance();
             node.troubles().set(node.file().charter().isEmpty(), -1, LedgerTrouble.Cause.NOT_FOUNDED, notFounded());
@@ -114,10 +114,10 @@ public final class LedgerNode implements AutoCloseable {
 
     private synchronized void join(Charter charter) {
         if (!closed) {
-            JoinedLedger parts = new JoinedLedger(node, host, charter, desk);
-            desk.serve(parts.slots());
+            JoinedLedger parts = new JoinedLedger(node, host, charter, handler);
+            handler.serve(parts.slots());
             joined = parts;
-            parts.start(chores);
+            parts.start(tasks);
             node.events().accept(new LedgerEvent.Joined(charter.ledger(), charter.shards()));
         }
     }
@@ -131,7 +131,7 @@ public final class LedgerNode implements AutoCloseable {
                 "");
     }
 
-    /** Returns what takes backups, restores them and erases. Fails with a {@link LedgerException} until there is a ledger. */
+    /** Returns the backup, restore and erasure operations. Throws {@link LedgerException} until there is a ledger. */
     public LedgerAdmin admin() {
         return requireJoined().admin();
     }
@@ -158,8 +158,9 @@ public final class LedgerNode implements AutoCloseable {
     }
 
     /**
-     * Asks the replicas of all shards, and blocks for a few seconds at most. The result is free of troubles only if every shard
-     * has a leader and all its replicas are caught up. {@link Ledger#status} returns at once what this agent knows by itself.
+     * Queries the replicas of all shards, blocking for at most a few seconds. The result has no troubles only if every
+     * shard has a leader and all its replicas are caught up. For the local view without blocking, use
+     * {@link Ledger#status}.
      */
     public LedgerStatus inspect() {
         JoinedLedger parts = joined;
@@ -171,19 +172,19 @@ public final class LedgerNode implements AutoCloseable {
         return new LedgerStatus("", List.of(), known.isEmpty() ? List.of(unfounded) : known);
     }
 
-    /** Fails the open requests, hands over the shards that are led here, and stops. The agent stays a member. */
+    /** Fails pending requests, transfers leadership of the shards led here, and stops. The agent remains a member. */
     @Override
     public synchronized void close() {
         if (closed) {
             return;
         }
         closed = true;
-        chores.stop();
+        tasks.stop();
         Optional.ofNullable(joined).ifPresent(JoinedLedger::close);
         node.links().close();
         try (MemberFile _ = node.file()) {
             host.close();
-            chores.awaitEnd();
+            tasks.awaitEnd();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException _) {

@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.ratis.util.FileUtils;
 
-/** What an agent has promised, in the file {@code member}. Each change is on the disk before it is seen. */
+/** An agent's persistent membership state, in the file {@code member}. Each change is synced before it is visible. */
 final class MemberFile implements AutoCloseable {
 
     /**
-     * The content.
+     * The content of the file.
      *
-     * @param pledged the only member that this one lets found a ledger, or empty
-     * @param charter none or one
+     * @param pledged the only member that this one allows to found a ledger, or empty
+     * @param charter zero or one element
      */
     record Promises(LedgerPeer self, boolean durable, String pledged, List<Charter> charter, List<ShardSeat> seats) {}
 
@@ -44,7 +44,7 @@ final class MemberFile implements AutoCloseable {
         LedgerPeer fresh = new LedgerPeer(settings.name() + "~" + randomId(), settings.advertised());
         promises = new Promises(fresh, settings.durable(), "", List.of(), List.of());
         try {
-            requireAlone();
+            acquireLock();
             load(settings);
         } catch (IOException e) {
             lock.close();
@@ -56,7 +56,7 @@ final class MemberFile implements AutoCloseable {
         return HexFormat.of().toHexDigits(new SecureRandom().nextLong());
     }
 
-    private void requireAlone() throws IOException {
+    private void acquireLock() throws IOException {
         try {
             if (lock.tryLock() == null) {
                 throw new OverlappingFileLockException();
@@ -124,7 +124,7 @@ final class MemberFile implements AutoCloseable {
         return seats().stream().filter(seat -> seat.shard() == shard).findAny();
     }
 
-    /** Returns whether this member is pledged to a founder now. It pledges only once. */
+    /** Pledges to a founder unless already pledged. Returns whether this member is now pledged to that founder. */
     synchronized boolean pledge(String founder) throws IOException {
         if (promises.pledged.isEmpty() && charter().isEmpty()) {
             save(new Promises(self(), promises.durable, founder, List.of(), List.of()));
@@ -132,7 +132,7 @@ final class MemberFile implements AutoCloseable {
         return promises.pledged.equals(founder);
     }
 
-    /** Joins a ledger, and takes the seats that its charter gives this member. */
+    /** Joins a ledger, and accepts the replicas that its charter assigns to this member. */
     synchronized void adopt(Charter charter) throws IOException {
         List<ShardSeat> seats = new ArrayList<>();
         for (int shard = 0; shard < charter.shards(); shard++) {
@@ -149,7 +149,7 @@ final class MemberFile implements AutoCloseable {
         replace(seat.shard(), Stream.of(seat));
     }
 
-    /** Gives up a seat and deletes its replica, which must be stopped. */
+    /** Removes an assignment and deletes its replica, which must be stopped. */
     synchronized void leave(int shard) throws IOException {
         replace(shard, Stream.of());
         FileUtils.deleteFully(folder(shard));

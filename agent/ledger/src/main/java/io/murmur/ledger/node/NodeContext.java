@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What all parts of one agent's ledger share. */
+/** The state shared by the components of one agent's ledger. */
 record NodeContext(
         LedgerSettings settings,
         List<LedgerMachine> machines,
@@ -40,7 +40,7 @@ record NodeContext(
         return settings.pacing().electionTimeout().multipliedBy(count);
     }
 
-    /** Asks another agent and waits. */
+    /** Sends a request to another agent and waits for the reply. */
     PeerReply ask(LedgerPeer peer, int shard, PeerRequest.Body body) {
         return ask(peer, shard, body, Duration.ofSeconds(5));
     }

@@ -18,13 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
-/** Answers the requests of other agents, and those of this one if it leads. It never blocks its caller. */
+/** Handles requests from other agents, and local ones for shards led here. Never blocks its caller. */
 final class PeerRequestHandler {
     private static final int WAITING_MAX = 16_384;
 
     private final NodeContext node;
     private final LedgerFounding founding;
-    private final Semaphore room = new Semaphore(WAITING_MAX);
+    private final Semaphore permits = new Semaphore(WAITING_MAX);
     private volatile List<ReplicaSlot> slots = List.of();
     private volatile List<ReplicaAdmin> admins = List.of();
 
@@ -48,28 +48,28 @@ final class PeerRequestHandler {
         }
         return switch (request.body()) {
             case PeerRequest.ShowCharter _ -> CompletableFuture.completedFuture(founding.showCharter());
-            case PeerRequest.Pledge pledge -> aside(() -> founding.pledge(pledge));
-            case PeerRequest.Invite invite -> atSlot(request, slot -> aside(() -> slot.invite(invite)));
-            case PeerRequest.Dismiss dismiss -> atSlot(request, slot -> aside(() -> slot.dismiss(dismiss)));
+            case PeerRequest.Pledge pledge -> async(() -> founding.pledge(pledge));
+            case PeerRequest.Invite invite -> atSlot(request, slot -> async(() -> slot.invite(invite)));
+            case PeerRequest.Dismiss dismiss -> atSlot(request, slot -> async(() -> slot.dismiss(dismiss)));
             case PeerRequest.Submit(CommandBatch parcel) -> atLeader(request, replica -> replica.submit(parcel));
             case PeerRequest.Follow(String prefix, long after) ->
-                atLeader(request, replica -> aside(() -> new PeerReply.Changes(replica.follow(prefix, after))));
-            case PeerRequest.Prove wish -> atLeader(request, replica -> aside(() -> prove(replica, wish)));
-            case PeerRequest.Inspect _ -> atSlot(request, slot -> aside(() -> ShardInspector.reply(node, slot)));
+                atLeader(request, replica -> async(() -> new PeerReply.Changes(replica.follow(prefix, after))));
+            case PeerRequest.Prove prove -> atLeader(request, replica -> async(() -> prove(replica, prove)));
+            case PeerRequest.Inspect _ -> atSlot(request, slot -> async(() -> ShardInspector.reply(node, slot)));
             case PeerRequest.Admin(AdminRequest admin) ->
-                atSlot(request, slot -> aside(() -> admins.get(slot.shard()).answer(admin)));
+                atSlot(request, slot -> async(() -> admins.get(slot.shard()).answer(admin)));
         };
     }
 
-    private static PeerReply prove(ShardReplica replica, PeerRequest.Prove wish) {
-        LedgerProof proof = replica.readTree(wish.position(), tree -> tree.prove(wish.key()));
-        if (proof.root().position() < wish.position()) {
+    private static PeerReply prove(ShardReplica replica, PeerRequest.Prove request) {
+        LedgerProof proof = replica.readTree(request.position(), tree -> tree.prove(request.key()));
+        if (proof.root().position() < request.position()) {
             return new PeerReply.Declined("it is behind");
         }
-        if (wish.version() == 0 || wish.version() == proof.value().version()) {
+        if (request.version() == 0 || request.version() == proof.value().version()) {
             return new PeerReply.Proven(proof);
         }
-        ChangeFeed.Numbered write = replica.read(state -> state.written(wish.key(), wish.version()));
+        ChangeFeed.Numbered write = replica.read(state -> state.written(request.key(), request.version()));
         return new PeerReply.Proven(replica.readTree(0, tree -> tree.prove(write)));
     }
 
@@ -100,8 +100,8 @@ final class PeerRequestHandler {
                 : CompletableFuture.completedFuture(new PeerReply.Elsewhere(leader.get()));
     }
 
-    private CompletableFuture<PeerReply> aside(Callable<PeerReply> work) {
-        if (!room.tryAcquire()) {
+    private CompletableFuture<PeerReply> async(Callable<PeerReply> work) {
+        if (!permits.tryAcquire()) {
             return decline("too many requests wait at " + node.self().name());
         }
         return CompletableFuture.supplyAsync(
@@ -113,7 +113,7 @@ final class PeerRequestHandler {
                     } catch (Exception e) {
                         return new PeerReply.Declined(RaftHost.describe(e));
                     } finally {
-                        room.release();
+                        permits.release();
                     }
                 },
                 Thread::startVirtualThread);

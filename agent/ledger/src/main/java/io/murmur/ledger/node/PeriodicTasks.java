@@ -8,18 +8,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Work that is repeated until the agent stops. A chore may block, and never runs beside itself. */
+/** Runs tasks repeatedly until the agent stops. A task may block, and its runs never overlap. */
 final class PeriodicTasks {
 
-    /** One round of a chore. */
-    interface Chore {
+    /** One run of a task. */
+    interface Task {
         void run() throws IOException;
     }
 
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("ledger-clock").daemon().factory());
 
-    // Hashing and snapshots would occupy the carriers of virtual threads, which serve the agent's API.
+    // Platform threads: hashing and snapshots would tie up the virtual threads' carriers, which serve the agent's API.
     private final ExecutorService workers = Executors.newCachedThreadPool(
             Thread.ofPlatform().name("ledger-", 0).daemon().factory());
 
@@ -29,14 +29,14 @@ final class PeriodicTasks {
         this.troubles = troubles;
     }
 
-    /** Repeats a chore. A failure is a trouble until the next round succeeds, and that round waits a second more. */
-    void repeat(String name, int shard, LedgerTrouble.Cause cause, long pauseMillis, Chore chore) {
+    /** Schedules a task. A failure raises a trouble until a run succeeds, and delays the next run by a second. */
+    void repeat(String name, int shard, LedgerTrouble.Cause cause, long pauseMillis, Task task) {
         after(0, new Runnable() {
             @Override
             public void run() {
                 long pause = pauseMillis + 1000;
                 try {
-                    chore.run();
+                    task.run();
                     troubles.clear(name, shard);
                     pause = pauseMillis;
                 } catch (IOException | RuntimeException e) {
@@ -61,7 +61,7 @@ final class PeriodicTasks {
         workers.shutdown();
     }
 
-    /** Waits a moment for the rounds that still run, and then interrupts them. */
+    /** Waits briefly for running tasks, and then interrupts them. */
     void awaitEnd() throws InterruptedException {
         if (!workers.awaitTermination(2, TimeUnit.SECONDS)) {
             workers.shutdownNow();

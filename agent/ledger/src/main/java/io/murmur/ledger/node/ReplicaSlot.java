@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** This agent's place for one shard. While the agent has a seat there, it keeps a replica running if the disk allows. */
+/** Supervises the local replica of one shard. It runs while the shard is assigned to this agent and the disk allows. */
 final class ReplicaSlot {
     private static final String SOURCE = "replica";
 
-    /** With less room, Ratis may fail to record a vote. It does not recover from that by itself. */
+    /** With less free space, Ratis may fail to record a vote, and does not recover from that. */
     private static final long STOP_BYTES = 64 << 10;
 
     private static final long START_BYTES = 2 << 20;
@@ -55,12 +55,12 @@ final class ReplicaSlot {
         return replica().filter(running -> running.group().isLedHere());
     }
 
-    /** Returns whether a replica here has known no leader for longer than an election takes. */
+    /** Returns whether the local replica has had no leader for longer than an election takes. */
     private boolean isLeaderless() {
         return System.nanoTime() - ledNanos > node.electionTimeouts(5).toNanos();
     }
 
-    /** Starts or stops the replica as its seat and its disk ask, and reports its troubles. */
+    /** Starts or stops the replica according to its assignment and the disk, and reports its troubles. */
     synchronized void tend() throws IOException {
         Optional<ShardSeat> seat = node.file().seat(shard);
         if (seat.isPresent() && !closed) {
@@ -82,7 +82,7 @@ final class ReplicaSlot {
     private void report() {
         ShardReplica running = replica;
         boolean joining = running != null && running.group().part() == LedgerStatus.Part.JOINING;
-        reportStandstill(joining);
+        reportStall(joining);
         Optional<String> damage = replica().flatMap(ShardReplica::damage);
         node.troubles().set("damage", damage.isPresent(), shard, LedgerTrouble.Cause.STORAGE, damage.orElse(""));
         if (running == null || running.group().leader().isPresent() || joining) {
@@ -99,10 +99,10 @@ final class ReplicaSlot {
                         running != null && running.sizes().bytes() > charter.shardBytesMax() / 10 * 9,
                         shard,
                         LedgerTrouble.Cause.NEARLY_FULL,
-                        "it holds more than nine tenths of what it may");
+                        "it is more than 90% full");
     }
 
-    private void reportStandstill(boolean joining) {
+    private void reportStall(boolean joining) {
         boolean late = joining && System.nanoTime() - triedNanos > JOIN_NANOS;
         boolean stalled = replica()
                 .filter(running -> running.isStalled(node.electionTimeouts(10)))
@@ -114,37 +114,37 @@ final class ReplicaSlot {
                         shard,
                         LedgerTrouble.Cause.DEGRADED,
                         late
-                                ? "the leader's state has not arrived within two minutes; log.level debug says why"
-                                : "an entry is not applied for long; a disk or a state machine may hang");
+                                ? "the leader's state has not arrived within two minutes; set log.level to debug for details"
+                                : "applying an entry is taking too long; a disk or a state machine may hang");
     }
 
     private void keepRunning(ShardSeat seat) throws IOException {
         ShardReplica running = replica;
-        boolean rested = System.nanoTime() - triedNanos >= RESTART_NANOS;
-        requireRoom(running == null ? START_BYTES : STOP_BYTES);
+        boolean backoffElapsed = System.nanoTime() - triedNanos >= RESTART_NANOS;
+        requireDiskSpace(running == null ? START_BYTES : STOP_BYTES);
         if (running == null) {
-            if (rested) {
+            if (backoffElapsed) {
                 start(seat);
             }
         } else if (running.failure().isPresent()) {
             throw new IOException(running.failure().get());
         } else if (running.isClosed()) {
             triedNanos = System.nanoTime();
-            // A removed member is closed once before it is dismissed, and that is no trouble.
+            // Ratis closes a removed member once before it is dismissed, which is expected.
             if (++closings > 1) {
-                throw new IOException("Raft closes it again and again; the logger org.apache.ratis says why");
+                throw new IOException("Raft keeps closing it; see the logger org.apache.ratis for details");
             }
             stop();
-        } else if (rested) {
+        } else if (backoffElapsed) {
             node.troubles().clear(SOURCE, shard);
         }
     }
 
-    /** Takes a seat that a leader offers. */
+    /** Accepts an assignment from a leader. */
     synchronized PeerReply invite(PeerRequest.Invite invite) throws IOException {
 
-        requireRoom(START_BYTES);
-        // An invited agent is no member, so what an earlier replica has left is of no use. It may even be damaged.
+        requireDiskSpace(START_BYTES);
+        // An invited agent is not a member, so any files of an earlier replica are obsolete, and may be damaged.
         if (!(dismiss(new PeerRequest.Dismiss(invite.index())) instanceof PeerReply.Done)) {
             return new PeerReply.Declined("the invitation is outdated");
         }
@@ -154,7 +154,7 @@ final class ReplicaSlot {
         return new PeerReply.Done();
     }
 
-    /** Deletes the replica, unless this agent was invited after the leader found it to be no member. */
+    /** Deletes the replica, unless this agent was invited again after the index of the dismissal. */
     synchronized PeerReply dismiss(PeerRequest.Dismiss dismiss) throws IOException {
         Optional<ShardSeat> seat = node.file().seat(shard);
         if (closed
@@ -186,7 +186,7 @@ final class ReplicaSlot {
         }
     }
 
-    /** Stops for good. A leader first hands over, which spares the shard an election timeout. */
+    /** Stops permanently. A leader first transfers leadership, which saves the shard an election timeout. */
     synchronized void close() throws IOException {
         closed = true;
         try {
@@ -212,7 +212,7 @@ final class ReplicaSlot {
         host.stop(charter, shard);
     }
 
-    private void requireRoom(long bytes) throws IOException {
+    private void requireDiskSpace(long bytes) throws IOException {
         if (node.settings().directory().toFile().getUsableSpace() < bytes) {
             throw new IOException("the disk of " + node.settings().directory() + " is full or gone");
         }

@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The replies of a shard's replicas, and what follows from them.
+ * Derives a shard's health from the replies of its replicas.
  *
- * <p>An agent of an earlier release sends no report, and only names its leader. Its progress is taken from the commit
- * indexes that other replicas have heard of.
+ * <p>An agent of release 0.2 sends no report, and only names its leader. Its progress comes from the commit indexes
+ * that other replicas have seen.
  *
  * @param replicas how many members the shard should have
- * @param replies of each agent that was asked: {@code Inspected}, {@code Elsewhere} from an earlier release, or a refusal
+ * @param replies by agent: {@code Inspected}, {@code Elsewhere} from release 0.2, or {@code Declined}
  */
 record ShardCensus(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) {
 
@@ -32,7 +32,9 @@ record ShardCensus(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) 
                         reportsUnder(peer).mapToLong(ReplicaReport::term).max().orElse(0)));
     }
 
-    /** Returns the members that the best report names. Without a report, they are the agents that follow the leader. */
+    /**
+     * Returns the members according to the best report. Without a report, returns the agents that follow the leader.
+     */
     List<LedgerPeer> members() {
         return reference()
                 .map(ReplicaReport::members)
@@ -54,7 +56,7 @@ record ShardCensus(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) 
                 .isPresent();
     }
 
-    /** Returns what is wrong, unless the shard has a leader and all its replicas have reached an index. */
+    /** Returns a trouble unless the shard has a leader and all its replicas have reached an index. */
     Optional<LedgerTrouble> trouble(long index) {
         Optional<LedgerPeer> leader = leader();
         if (leader.isEmpty()) {

@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the replicas of one shard for their state. It writes nothing to the log. */
+/** Queries the state of one shard's replicas. Writes nothing to the log. */
 final class ShardInspector {
     static final String SOURCE = "inspection";
 
@@ -79,8 +79,8 @@ final class ShardInspector {
     }
 
     /**
-     * Keeps the shard's trouble up to date. A leader watches its followers, and an agent without a replica watches that
-     * there is a leader. A follower notices a missing leader by itself. One thread calls it.
+     * Updates the shard's trouble. A leader checks its followers, and an agent without a replica checks that there is a
+     * leader. A follower detects a missing leader by itself. Called by one thread.
      */
     void monitor() {
         LedgerTrouble trouble = null;
@@ -107,26 +107,26 @@ final class ShardInspector {
 
     private boolean hasLeader() {
         LedgerPeer known = lastLeader;
-        return known != null && census(askAll(List.of(known))).leader().isPresent();
+        return known != null && census(queryAll(List.of(known))).leader().isPresent();
     }
 
-    /** Checks that every member has applied all that was committed when the call began. It takes seconds at most. */
+    /** Checks that every member has applied all entries committed before the call. Blocks for at most a few seconds. */
     Finding inspect() {
         long began = System.nanoTime();
-        Map<LedgerPeer, PeerReply> replies = new HashMap<>(askAll(candidates()));
-        // A connection that has failed before refuses one request while it is opened again.
+        Map<LedgerPeer, PeerReply> replies = new HashMap<>(queryAll(candidates()));
+        // A previously failed connection rejects one request while it reconnects.
         if (replies.values().stream().anyMatch(PeerReply.Declined.class::isInstance)
                 && System.nanoTime() - began < TIMEOUT.toNanos() / 2) {
             LockSupport.parkNanos(RECONNECT_NANOS);
-            replies.putAll(askAll(replies.keySet()));
+            replies.putAll(queryAll(replies.keySet()));
         }
-        replies.putAll(askAll(census(replies).members().stream()
+        replies.putAll(queryAll(census(replies).members().stream()
                 .filter(member -> !replies.containsKey(member))
                 .toList()));
         long index = census(replies).commitIndex();
         while (census(replies).hasLaggingMember(index) && System.nanoTime() - began < CATCH_UP_NANOS) {
             LockSupport.parkNanos(POLL_NANOS);
-            replies.putAll(askAll(replies.keySet().stream()
+            replies.putAll(queryAll(replies.keySet().stream()
                     .filter(peer -> !(replies.get(peer) instanceof PeerReply.Declined))
                     .toList()));
         }
@@ -152,10 +152,10 @@ final class ShardInspector {
         return known.isEmpty() ? Set.copyOf(charter.members().get(slot.shard())) : known;
     }
 
-    private Map<LedgerPeer, PeerReply> askAll(Collection<LedgerPeer> peers) {
+    private Map<LedgerPeer, PeerReply> queryAll(Collection<LedgerPeer> peers) {
         Map<LedgerPeer, PeerReply> replies = new ConcurrentHashMap<>();
-        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
-            peers.forEach(peer -> together.execute(() -> replies.put(peer, explain(peer, ask(peer)))));
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            peers.forEach(peer -> executor.execute(() -> replies.put(peer, explain(peer, ask(peer)))));
         }
         return replies;
     }
@@ -168,7 +168,7 @@ final class ShardInspector {
         if (!(reply instanceof PeerReply.Rejected)) {
             return reply;
         }
-        // An earlier release cannot parse that request. To this one, a follower names its leader and a leader objects.
+        // Release 0.2 cannot parse Inspect. Given this request, a follower redirects and a leader returns COMPACTED.
         reply = node.ask(peer, slot.shard(), new PeerRequest.Follow("", -1), TIMEOUT);
         return switch (reply) {
             case PeerReply.Rejected it
@@ -178,7 +178,7 @@ final class ShardInspector {
         };
     }
 
-    /** Turns a refusal into a phrase that names the agent. */
+    /** Rewords a declined reply to name the agent. */
     private PeerReply explain(LedgerPeer peer, PeerReply reply) {
         if (!(reply instanceof PeerReply.Declined(String why))) {
             return reply;

@@ -16,10 +16,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A leader's care for the state of its shard: the clock that expires sessions, abandoned transactions, and its root. */
+/**
+ * A leader's background work: advances the clock that expires sessions, resolves abandoned transactions, and publishes
+ * the Merkle root.
+ */
 final class ShardKeeper {
 
-    /** A transaction that is open for this long counts as left by its agent. */
+    /** A transaction that has been open for this long counts as abandoned. */
     private static final long ABANDONED_MILLIS = 2000;
 
     private final NodeContext node;
@@ -58,7 +61,9 @@ final class ShardKeeper {
         }
     }
 
-    /** Tells the root if it is new. Hashing takes a tenth of the time at most, so roots get rarer under load. */
+    /**
+     * Publishes the root if it has changed. Hashing is limited to a tenth of the time, so roots are rarer under load.
+     */
     void tellRoot() {
         Optional<ShardReplica> leading = slot.leading();
         if (leading.isEmpty()) {

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** A leader's care for the members of its shard: it moves them towards the plan, one at a time. */
+/** Moves the members of a shard led here towards the placement plan, one at a time. */
 final class ShardMover {
     private static final int FAILURES_MAX = 3;
 
@@ -37,8 +37,8 @@ final class ShardMover {
     private long sequence;
     private int failures;
 
-    /** The agents that failed as members or newcomers, and when. The plan leaves them out for a while. */
-    private final Map<LedgerPeer, Long> shunned = new HashMap<>();
+    /** The agents that failed as members or learners, and when. The plan excludes them temporarily. */
+    private final Map<LedgerPeer, Long> excluded = new HashMap<>();
 
     ShardMover(NodeContext node, Charter charter, ReplicaSlot slot) {
         this.node = node;
@@ -52,16 +52,16 @@ final class ShardMover {
         Map<LedgerPeer, Duration> silences =
                 leading.map(replica -> replica.group().silences()).orElse(Map.of());
         Set<LedgerPeer> silent = longerThan(silences, node.electionTimeouts(2));
-        shunned.values().removeIf(since -> System.nanoTime() - since > replaceAfter.toNanos());
+        excluded.values().removeIf(since -> System.nanoTime() - since > replaceAfter.toNanos());
         if (leading.isEmpty() || !leading.get().group().isSettled()) {
             return;
         }
         ShardReplica replica = leading.get();
         List<LedgerPeer> members = replica.group().members();
-        members.forEach(shunned::remove);
-        longerThan(silences, replaceAfter).forEach(peer -> shunned.put(peer, System.nanoTime()));
+        members.forEach(excluded::remove);
+        longerThan(silences, replaceAfter).forEach(peer -> excluded.put(peer, System.nanoTime()));
         List<LedgerPeer> planned = plan(members, silent);
-        // Agents that start together are awaited, so that a replica moves once.
+        // Waits for agents that start together, so that a replica moves only once.
         Optional<ShardPlacement.Swap> swap = ShardPlacement.next(members, silent, planned)
                 .filter(_ -> !silent.isEmpty() || node.cards().calm().compareTo(node.electionTimeouts(5)) > 0);
         if (swap.isEmpty()) {
@@ -78,28 +78,28 @@ final class ShardMover {
     }
 
     /**
-     * Of a member, Raft knows better than gossip whether it is there. Other agents count until they have been dead for
-     * as long as a member may be, so that a restart moves nothing.
+     * For members, Raft is a better failure detector than gossip. Other agents remain eligible until they have been
+     * dead for {@code replaceAfter}, so that a restart moves nothing.
      */
     private List<LedgerPeer> plan(List<LedgerPeer> members, Set<LedgerPeer> silent) {
-        Map<String, AgentCard> fit = new TreeMap<>();
+        Map<String, AgentCard> eligible = new TreeMap<>();
         for (CardTable.Seen seen : node.cards().all()) {
             LedgerPeer peer = seen.card().peer();
             if (members.contains(peer)
                     || (seen.card().ledger().equals(charter.ledger())
                             && (seen.alive() || seen.age().compareTo(replaceAfter) < 0))) {
-                fit.put(peer.name(), seen.card());
+                eligible.put(peer.name(), seen.card());
             }
         }
         for (LedgerPeer member : members) {
-            AgentCard card = fit.get(member.name());
-            // A silent member whose agent has a new disk will never return, so it is not waited for.
+            AgentCard card = eligible.get(member.name());
+            // An unresponsive member whose agent has a new disk will never return, so it is replaced at once.
             if (card == null || (!card.peer().equals(member) && !silent.contains(member))) {
-                fit.put(member.name(), new AgentCard(member, "", charter.ledger(), List.of(), List.of()));
+                eligible.put(member.name(), new AgentCard(member, "", charter.ledger(), List.of(), List.of()));
             }
         }
-        fit.values().removeIf(card -> shunned.containsKey(card.peer()));
-        return ShardPlacement.plan(fit.values(), charter.shards(), charter.replicas())
+        eligible.values().removeIf(card -> excluded.containsKey(card.peer()));
+        return ShardPlacement.plan(eligible.values(), charter.shards(), charter.replicas())
                 .get(slot.shard());
     }
 
@@ -108,7 +108,7 @@ final class ShardMover {
         try {
             replica.prepareTransfer();
         } catch (IOException _) {
-            // The newcomer can replay the log instead. A disk that stays full is reported by the next compaction.
+            // The learner can replay the log instead. If the disk stays full, the next compaction reports it.
         }
         Optional<ShardSeat> now = confirm(replica, members);
         if (now.isEmpty()) {
@@ -130,7 +130,7 @@ final class ShardMover {
             replica.group().reconnect(swap.in());
             if (++failures >= FAILURES_MAX) {
                 failures = 0;
-                shunned.put(swap.in(), System.nanoTime());
+                excluded.put(swap.in(), System.nanoTime());
             }
             throw new IOException(
                     swap.in().name() + " cannot take over from " + swap.out().name() + ": " + RaftHost.describe(e));
@@ -151,7 +151,7 @@ final class ShardMover {
         }
     }
 
-    /** Commits an entry, and returns a place in the log at which this agent surely led these members. */
+    /** Commits an entry, and returns a term and index at which this agent provably led these members. */
     private Optional<ShardSeat> confirm(ShardReplica replica, List<LedgerPeer> members) {
         ShardGroup group = replica.group();
         long term = group.term();

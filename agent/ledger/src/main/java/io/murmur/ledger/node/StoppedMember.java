@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The directory of an agent that is not running, opened for reading only. The agent cannot start until it is closed. */
+/** The directory of a stopped agent, opened read-only. The agent cannot start until this is closed. */
 public final class StoppedMember implements AutoCloseable {
     private final Path directory;
     private final Charter charter;
@@ -24,13 +24,13 @@ public final class StoppedMember implements AutoCloseable {
     private final @Nullable FileChannel lock;
 
     /**
-     * Opens a data directory, or its folder {@code ledger}.
+     * Opens a data directory, or its subdirectory {@code ledger}.
      *
-     * @param others directories of the same ledger. If this one's member file is lost, the charter comes from them.
+     * @param others directories of the same ledger, which supply the charter if this one's member file is lost
      * @throws IOException with one line for the operator
      */
     public StoppedMember(Path path, List<Path> others) throws IOException {
-        directory = ledgerFolder(path);
+        directory = ledgerDirectory(path);
         MemberFile.Promises own = promisesOrNull(path);
         if (own != null) {
             charter = own.charter().getFirst();
@@ -57,13 +57,13 @@ public final class StoppedMember implements AutoCloseable {
         this(path, List.of());
     }
 
-    private static Path ledgerFolder(Path path) {
+    private static Path ledgerDirectory(Path path) {
         return Files.isDirectory(path.resolve("ledger")) ? path.resolve("ledger") : path;
     }
 
     private static MemberFile.@Nullable Promises promisesOrNull(Path path) {
         try {
-            return FramedFiles.read(ledgerFolder(path).resolve("member"), new RecordFormat<>(MemberFile.Promises.class))
+            return FramedFiles.read(ledgerDirectory(path).resolve("member"), new RecordFormat<>(MemberFile.Promises.class))
                     .stream()
                     .filter(found -> !found.charter().isEmpty())
                     .findFirst()
@@ -74,7 +74,7 @@ public final class StoppedMember implements AutoCloseable {
     }
 
     private static IOException noLedger(Path path) {
-        Path member = ledgerFolder(path).resolve("member");
+        Path member = ledgerDirectory(path).resolve("member");
         return new IOException(
                 Files.isDirectory(member.resolveSibling("shards"))
                         ? member

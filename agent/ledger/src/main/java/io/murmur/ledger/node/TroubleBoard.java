@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** The present troubles. Each has a source, which sets and clears it, and is told as an event when it begins. */
+/** The current troubles. Each is raised and cleared by one source, and emits an event when first raised. */
 final class TroubleBoard {
     private final Map<String, LedgerTrouble> present = new ConcurrentHashMap<>();
     private final Consumer<LedgerEvent> events;

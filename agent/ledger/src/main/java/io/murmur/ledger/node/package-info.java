@@ -1,4 +1,7 @@
-/** {@link io.murmur.ledger.node.LedgerNode} puts the parts together, founds or joins a ledger, and keeps it whole. */
+/**
+ * Ledger bootstrap, replica supervision and membership changes. Start with {@link io.murmur.ledger.node.LedgerNode},
+ * which wires the components together.
+ */
 @NullMarked
 package io.murmur.ledger.node;
 

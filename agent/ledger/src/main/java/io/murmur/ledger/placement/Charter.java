@@ -3,9 +3,9 @@ package io.murmur.ledger.placement;
 import java.util.List;
 
 /**
- * What was fixed when a ledger was founded.
+ * A ledger's immutable bootstrap configuration.
  *
- * @param members the first members of each shard
+ * @param members the initial members of each shard
  */
 public record Charter(String ledger, int replicas, long shardBytesMax, List<List<LedgerPeer>> members) {
 

@@ -1,11 +1,11 @@
 package io.murmur.ledger.placement;
 
 /**
- * A member as Raft knows it. Two peers are equal if their ids are, because a member may restart at another address.
+ * A Raft member. Equality is by id only, because a member may restart at another address.
  *
  * @param id the agent's name, a tilde, and a random number that lives as long as the agent's directory. An agent that
- *     has lost its disk is therefore a stranger, with no claim to its old votes.
- * @param address where it was when this record was made; its card has the current one
+ *     has lost its disk is therefore a new member, with no claim to its old votes.
+ * @param address the address when this value was created; the {@link AgentCard} has the current one
  */
 public record LedgerPeer(String id, String address) {
 

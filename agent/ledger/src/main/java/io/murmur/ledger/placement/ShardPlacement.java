@@ -12,19 +12,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where replicas belong, and the next step towards that. Each leader computes it alone; equal cards give equal plans.
+ * Plans replica placement. Each leader computes the plan independently; equal member records give equal plans.
  *
- * <p>It is rendezvous hashing with bounded loads. A replica goes to a zone that its shard uses least, there to an
- * agent below its even share, and among those to the one with the highest hash. So a new agent moves few replicas.
+ * <p>The algorithm is rendezvous hashing with bounded loads. It prefers the zone that the shard uses least, then agents
+ * below their even share, then the highest hash. Adding an agent therefore moves few replicas.
  */
 public final class ShardPlacement {
 
-    /** One member gives its place to another. */
+    /** Replaces one member with another. */
     public record Swap(LedgerPeer out, LedgerPeer in) {}
 
     private ShardPlacement() {}
 
-    /** Returns the members of each shard. They are fewer than {@code replicas} only if the agents are. */
+    /** Returns the members of each shard: {@code replicas} of them, unless there are fewer agents. */
     public static List<List<LedgerPeer>> plan(Collection<AgentCard> agents, int shards, int replicas) {
         int share = Math.max(1, shards * replicas / Math.max(1, agents.size()));
         Map<LedgerPeer, Integer> loads = new HashMap<>();
@@ -52,8 +52,8 @@ public final class ShardPlacement {
     }
 
     /**
-     * Returns the next swap. The number of members never changes. A silent member goes first, and one that answers
-     * only goes if all do. So a newcomer that fails at once cannot cost the quorum.
+     * Returns the next swap. The number of members never changes. Unresponsive members are replaced first, and a
+     * responsive one only if all respond, so a new member that fails immediately cannot cost the quorum.
      */
     public static Optional<Swap> next(List<LedgerPeer> members, Set<LedgerPeer> silent, List<LedgerPeer> planned) {
         if (2 * silent.size() >= members.size()) {

@@ -1,4 +1,4 @@
-/** Which agents hold which shard, as pure functions of what the agents say of themselves. */
+/** Replica placement, as pure functions of the gossiped member records. */
 @NullMarked
 package io.murmur.ledger.placement;
 

@@ -24,8 +24,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * Turns the parcels that reach a leader into entries of its log. One entry is under way at a time, and the next takes
- * all that arrived meanwhile. So a lone request waits for nothing, and under load many share one sync of the disk.
+ * Turns the command batches that reach a leader into log entries. One entry is in flight at a time, and the next
+ * includes all that arrived meanwhile. So a lone request waits for nothing, and under load many share one disk sync.
  */
 final class BatchProposer {
     private static final int BATCH_BYTES = 1 << 20;
@@ -68,12 +68,12 @@ final class BatchProposer {
         return offered.reply;
     }
 
-    /** Returns for how long the present entry has been under way. */
+    /** Returns how long the current entry has been in flight. */
     synchronized Duration waited() {
         return Duration.ofNanos(busy ? System.nanoTime() - takenNanos : 0);
     }
 
-    private synchronized List<Offered> take() {
+    private synchronized List<Offered> drain() {
         List<Offered> taken = new ArrayList<>();
         int bytes = 0;
         while (!queue.isEmpty() && (taken.isEmpty() || bytes + queue.element().weight <= BATCH_BYTES)) {
@@ -87,7 +87,7 @@ final class BatchProposer {
     }
 
     private void proposeNext() {
-        List<Offered> taken = take();
+        List<Offered> taken = drain();
         if (taken.isEmpty()) {
             return;
         }
@@ -108,7 +108,7 @@ final class BatchProposer {
                 return;
             }
             long nanos = System.nanoTime() - began;
-            int commands = answer(taken, applied.answers());
+            int commands = respond(taken, applied.answers());
             proposeNext();
             events.accept(new LedgerEvent.Committed(
                     machine.seat().shard(),
@@ -119,7 +119,7 @@ final class BatchProposer {
                     nanos,
                     batch.traces()));
         });
-        // Ratis replies after it has applied the entry. So an outcome that is still open then will not come.
+        // Ratis replies after applying the entry, so an outcome that is still pending then will never arrive.
         var _ = append(call, bytes).whenComplete((_, _) -> {
             if (!outcome.isDone()) {
                 outcome.completeExceptionally(new IOException("the leader has stepped down"));
@@ -127,7 +127,7 @@ final class BatchProposer {
         });
     }
 
-    private static int answer(List<Offered> taken, List<List<ShardAnswer>> answers) {
+    private static int respond(List<Offered> taken, List<List<ShardAnswer>> answers) {
         int commands = 0;
         for (int i = 0; i < taken.size(); i++) {
             taken.get(i).reply.complete(new PeerReply.Answered(answers.get(i)));

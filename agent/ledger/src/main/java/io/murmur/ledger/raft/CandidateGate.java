@@ -16,7 +16,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the vote requests of a replica that may not vote for its own log. A candidate's vote for itself never
+ * Blocks outgoing vote requests from a replica that may not vote for its own log. A candidate's vote for itself never
  * passes the {@link RaftGate}, and Ratis's transport is a final class, so this is a proxy in front of it.
  */
 final class CandidateGate implements InvocationHandler {
@@ -51,7 +51,7 @@ final class CandidateGate implements InvocationHandler {
         }
     }
 
-    /** Probes and surveys are vote requests in nobody's name, and always pass. */
+    /** Probes and surveys are vote requests without a real requestor, and always pass. */
     private boolean permits(RequestVoteRequestProto vote) throws IOException {
         RaftRpcRequestProto header = vote.getServerRequest();
         return !header.getRequestorId().equals(server.getId().toByteString())

@@ -12,57 +12,57 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.FileUtils;
 
 /**
- * Checks the folder of a replica before Ratis opens it, and reduces it to what is intact. If that is less than the
- * replica has acknowledged, its {@link ReplicaGuard} keeps it out of elections until a leader has made up the loss.
+ * Checks a replica's directory before Ratis opens it, and reduces it to what is intact. If that is less than the
+ * replica has acknowledged, its {@link ReplicaGuard} keeps it out of elections until a leader has resent the rest.
  */
 final class CrashRepair {
 
-    /** The folder for copies of the files that a repair changed. It is deleted when the replica has healed. */
+    /** The directory for copies of the files that a repair changed. It is deleted when the replica has healed. */
     static final String DAMAGED = "damaged";
 
     /**
      * The outcome of a repair.
      *
-     * @param findings one line for each defect that was found
-     * @param loss what the replica has acknowledged and lacks now
+     * @param findings one line for each defect
+     * @param loss describes the acknowledged entries that are missing, if any
      */
     record Result(ReplicaMark mark, List<String> findings, Optional<String> loss) {}
 
-    private final Path folder;
+    private final Path directory;
     private final Path current;
     private final RaftMetaFiles meta;
     private final List<String> findings = new ArrayList<>();
     private final List<Path> damagedSnapshots = new ArrayList<>();
 
-    private CrashRepair(Path folder) {
-        this.folder = folder;
-        this.current = folder.resolve("current");
+    private CrashRepair(Path directory) {
+        this.directory = directory;
+        this.current = directory.resolve("current");
         this.meta = new RaftMetaFiles(current);
     }
 
     /** Deletes unfinished snapshots, which may be what has filled the disk. */
-    static void dropDrafts(Path folder) throws IOException {
-        FileUtils.deleteFully(folder.resolve("tmp"));
-        Files.deleteIfExists(folder.resolve(ShardSnapshots.DRAFT));
+    static void dropDrafts(Path directory) throws IOException {
+        FileUtils.deleteFully(directory.resolve("tmp"));
+        Files.deleteIfExists(directory.resolve(ShardSnapshots.DRAFT));
     }
 
     /**
-     * Repairs a folder and opens its marks.
+     * Repairs a directory and opens its marks.
      *
      * @param sole whether the shard has no other replica
-     * @throws IOException if no peer can make up the loss; the log and the snapshot are then unchanged
+     * @throws IOException if no peer can supply the lost entries; the log and the snapshot are then unchanged
      */
-    static Result repair(Path folder, MarkFiles marks, boolean sole) throws IOException {
-        dropDrafts(folder);
-        // Ratis installs a snapshot by two renames. Between them there is no folder "sm".
-        for (Path old : FramedFiles.list(folder, "sm.tmp")) {
-            if (Files.exists(folder.resolve("sm"))) {
+    static Result repair(Path directory, MarkFiles marks, boolean sole) throws IOException {
+        dropDrafts(directory);
+        // Ratis installs a snapshot by two renames. Between them there is no directory "sm".
+        for (Path old : FramedFiles.list(directory, "sm.tmp")) {
+            if (Files.exists(directory.resolve("sm"))) {
                 FileUtils.deleteFully(old);
             } else {
-                FramedFiles.publish(old, folder.resolve("sm"));
+                FramedFiles.publish(old, directory.resolve("sm"));
             }
         }
-        return new CrashRepair(folder).run(marks, sole);
+        return new CrashRepair(directory).run(marks, sole);
     }
 
     private Result run(MarkFiles marks, boolean sole) throws IOException {
@@ -74,12 +74,12 @@ final class CrashRepair {
         Optional<ReplicaMark> stored = marks.read(findings::add);
         ReplicaMark mark = meta.update(stored.isPresent() ? stored.get() : firstMark(log), snapshot.getIndex());
         boolean lost = mark.compareLast(position) > 0;
-        LastEntryCopy copy = new LastEntryCopy(folder);
+        LastEntryCopy copy = new LastEntryCopy(directory);
         if (lost && sole && !(mark.lastIndex() == position.getIndex() + 1 && copy.holds(mark.last()))) {
             throw stop(describeLoss(mark, position) + ", and the shard has no other replica");
         }
         mark = lost ? mark : mark.withLast(position);
-        // The mark goes first, so that a crash during the repair cannot hide the loss.
+        // Write the mark first, so that a crash during the repair cannot hide the loss.
         marks.open(mark);
         if (lost) {
             setAside(log.affectedFiles());
@@ -94,14 +94,14 @@ final class CrashRepair {
             copy.appendToLog(mark.lastIndex());
         }
         if (loss.isEmpty()) {
-            FileUtils.deleteFully(folder.resolve(DAMAGED));
+            FileUtils.deleteFully(directory.resolve(DAMAGED));
         }
         meta.restore(mark, findings::add);
         return new Result(mark, findings, loss);
     }
 
     private TermIndex newestIntactSnapshot() throws IOException {
-        for (SingleFileSnapshotInfo snapshot : ShardSnapshots.newestFirst(folder)) {
+        for (SingleFileSnapshotInfo snapshot : ShardSnapshots.newestFirst(directory)) {
             Path file = snapshot.getFile().getPath();
             if (FramedFiles.isIntact(file)) {
                 return snapshot.getTermIndex();
@@ -112,7 +112,7 @@ final class CrashRepair {
         return TermIndex.INITIAL_VALUE;
     }
 
-    /** Returns the mark for a folder that has none. The files may show that entries are lost, but not how many. */
+    /** Returns the mark for a directory that has none. The files may show that entries are lost, but not how many. */
     private ReplicaMark firstMark(LogRepair log) throws IOException {
         if (!meta.hasVote() && !LogSegmentFile.list(current).isEmpty()) {
             throw stop("its vote is missing or damaged in " + current);
@@ -129,27 +129,27 @@ final class CrashRepair {
                 : "has acknowledged entry " + mark.lastIndex();
         String held = position.getIndex() < 0 ? "no entries" : "entries up to " + position.getIndex();
         return "it holds " + held + " but " + acknowledged + " ("
-                + (findings.isEmpty() ? "files in " + folder + " are missing or truncated" : findings.getFirst()) + ")";
+                + (findings.isEmpty() ? "files in " + directory + " are missing or truncated" : findings.getFirst()) + ")";
     }
 
     private static IOException stop(String why) {
         return new IOException(
-                why + ". Keep the folder: it may be the last copy. Put the files back, or see murmur ledger recover");
+                why + ". Keep the directory: it may be the last copy. Put the files back, or see murmur ledger recover");
     }
 
-    /** Keeps one set of copies, the first since the replica was last whole. */
+    /** Retains only the first set of copies since the replica was last intact. */
     private void setAside(List<Path> segments) throws IOException {
         List<Path> files = new ArrayList<>(segments);
         files.addAll(damagedSnapshots);
-        if (files.isEmpty() || Files.exists(folder.resolve(DAMAGED))) {
+        if (files.isEmpty() || Files.exists(directory.resolve(DAMAGED))) {
             return;
         }
-        Path draft = folder.resolve("tmp");
+        Path draft = directory.resolve("tmp");
         Files.createDirectory(draft);
         for (Path file : files) {
             FramedFiles.force(Files.copy(file, draft.resolve(file.toFile().getName())));
         }
         FramedFiles.force(draft);
-        FramedFiles.publish(draft, folder.resolve(DAMAGED));
+        FramedFiles.publish(draft, directory.resolve(DAMAGED));
     }
 }

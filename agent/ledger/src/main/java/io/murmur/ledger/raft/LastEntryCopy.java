@@ -17,9 +17,9 @@ final class LastEntryCopy {
     private final Path file;
     private final Path current;
 
-    LastEntryCopy(Path folder) {
-        this.file = folder.resolve("last-entry");
-        this.current = folder.resolve("current");
+    LastEntryCopy(Path directory) {
+        this.file = directory.resolve("last-entry");
+        this.current = directory.resolve("current");
     }
 
     void write(LogEntryProto entry) throws IOException {

@@ -73,7 +73,7 @@ final class LogRepair {
         }
     }
 
-    /** Returns the last entry that the snapshot and the repaired log hold. */
+    /** Returns the last entry in the snapshot or the repaired log. */
     TermIndex position() {
         return last == null ? snapshot : last;
     }

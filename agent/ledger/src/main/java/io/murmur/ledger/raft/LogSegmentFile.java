@@ -22,8 +22,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file of Ratis's log: a header, then entries as length, content and CRC-32C, then zeros. Unlike Ratis's own
- * reader, this one reports where damage begins and changes nothing.
+ * One segment of Ratis's log: a header, then entries as length, content and CRC-32C, then zeros. Unlike Ratis's own
+ * reader, this one reports where damage starts and changes nothing.
  *
  * @param start the index of the first entry
  * @param end the index of the last entry, or {@link Long#MAX_VALUE} for the open segment
@@ -56,7 +56,7 @@ public record LogSegmentFile(Path file, long start, long end) {
      */
     public record Scan(@Nullable TermIndex last, int intactBytes, Tail tail) {}
 
-    /** Returns the segments in a replica's folder {@code current}, in the order of the log. */
+    /** Returns the segments in a replica's directory {@code current}, in log order. */
     public static List<LogSegmentFile> list(Path current) throws IOException {
         List<LogSegmentFile> segments = new ArrayList<>();
         for (Path file : FramedFiles.list(current, "log_")) {

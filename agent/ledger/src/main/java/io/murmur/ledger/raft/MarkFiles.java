@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The two copies of a {@link ReplicaMark}. One is in the replica's folder. The other is outside, so that it outlives
- * the loss of that folder. Each is one frame that is overwritten in place, which needs no change to the file system's
- * metadata.
+ * The two copies of a {@link ReplicaMark}. One is in the replica's directory. The other is outside, so that it survives
+ * the loss of that directory. Each is one frame that is overwritten in place, which leaves the file system's metadata
+ * unchanged.
  */
 final class MarkFiles implements Closeable {
 
-    /** The content of a file. A mark counts only for the member and the seat that wrote it. */
+    /** The content of a file. A mark is valid only for the member and the assignment that wrote it. */
     record Stored(long sequence, String member, ShardSeat seat, ReplicaMark mark) {}
 
     private static final RecordFormat<Stored> FORMAT = new RecordFormat<>(Stored.class);
@@ -37,20 +37,20 @@ final class MarkFiles implements Closeable {
 
     private long sequence;
 
-    MarkFiles(Path folder, String member, ShardSeat seat) {
-        this.paths = paths(folder);
+    MarkFiles(Path directory, String member, ShardSeat seat) {
+        this.paths = paths(directory);
         this.member = member;
         this.seat = seat;
     }
 
-    private static List<Path> paths(Path folder) {
-        Path outside = requireNonNull(folder.getParent()).resolveSibling("marks");
-        return List.of(folder.resolve("mark"), outside.resolve(folder.toFile().getName()));
+    private static List<Path> paths(Path directory) {
+        Path outside = requireNonNull(directory.getParent()).resolveSibling("marks");
+        return List.of(directory.resolve("mark"), outside.resolve(directory.toFile().getName()));
     }
 
     /** Reads the index of the highest acknowledged entry, whichever member wrote it. It is -1 without a mark. */
-    static long readLastIndex(Path folder) throws IOException {
-        for (Path path : paths(folder)) {
+    static long readLastIndex(Path directory) throws IOException {
+        for (Path path : paths(directory)) {
             Optional<Stored> stored = FramedFiles.readFirst(path, FORMAT);
             if (stored.isPresent()) {
                 return stored.get().mark().lastIndex();
@@ -59,7 +59,7 @@ final class MarkFiles implements Closeable {
         return -1;
     }
 
-    /** Returns the newer intact copy, and reports a copy that is lost. A new replica has none, nor has an older release. */
+    /** Returns the newer intact copy, and reports a lost one. New replicas and those of release 0.2 have no mark. */
     Optional<ReplicaMark> read(Consumer<String> findings) throws IOException {
         List<Stored> copies = new ArrayList<>();
         List<Path> lost = new ArrayList<>();
@@ -80,7 +80,7 @@ final class MarkFiles implements Closeable {
                         stored.member().equals(member) && stored.seat().equals(seat));
     }
 
-    /** Opens the files for writing, and puts a first mark on the disk. */
+    /** Opens the files for writing, and syncs an initial mark. */
     void open(ReplicaMark mark) throws IOException {
         for (Path path : paths) {
             Path parent = Files.createDirectories(path.resolveSibling(""));
@@ -92,7 +92,7 @@ final class MarkFiles implements Closeable {
         sync();
     }
 
-    /** Writes both copies without a sync. They survive the end of the process, but not yet a power cut. */
+    /** Writes both copies without a sync. They survive a process crash, but not a power failure. */
     void write(ReplicaMark mark) throws IOException {
         byte[] frame = FramedFiles.frame(FORMAT.encode(new Stored(++sequence, member, seat, mark)));
         for (RandomAccessFile file : files) {

@@ -14,8 +14,8 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Switches Ratis's own metrics off, for which it has no setting. They would fill several histograms for each entry, and no
- * exporter reads them. Ratis finds this class as a service.
+ * Disables Ratis's own metrics, for which it has no setting. They would update several histograms for each entry, and
+ * no exporter reads them. Ratis loads this class as a service.
  */
 public final class NoRatisMetrics extends MetricRegistries {
     private record Discarding(MetricRegistryInfo info) implements RatisMetricRegistry, LongCounter {

@@ -18,9 +18,9 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the other members where their logs end, from a replica's start until it has caught up with a leader.
+ * Polls the other members for their last entries, from a replica's start until it has caught up with a leader.
  *
- * <p>The replica's folder may be an old copy, mark included, and nothing in the folder shows that. So the replica
+ * <p>The replica's directory may be an old copy, mark included, which cannot be detected locally. So the replica
  * supports no candidate whose log is behind that of a reachable member. That member can win the election instead.
  */
 final class PeerSurvey {
@@ -28,13 +28,16 @@ final class PeerSurvey {
     /** One failure may be a pause or a connection that is being reopened. After this many, a member is unreachable. */
     private static final int FAILURES_MAX = 3;
 
-    /** No member has this id. So a pre-vote in its name is always refused, changes nothing, and names the last entry. */
+    /**
+     * No member has this id, so a pre-vote from it is always rejected. The rejection changes nothing, and contains the
+     * last entry.
+     */
     private static final ByteString REQUESTOR = ByteString.copyFromUtf8("survey");
 
     private final Map<RaftPeerId, TermIndex> lastEntries = new HashMap<>();
     private final Map<RaftPeerId, Integer> failures = new HashMap<>();
 
-    /** The longest log of a reachable member. It is null until each member has answered or is unreachable. */
+    /** The longest log of a reachable member. Null until each member has responded or is unreachable. */
     private volatile @Nullable TermIndex longest;
 
     private volatile boolean finished;
@@ -60,30 +63,30 @@ final class PeerSurvey {
     /** Repeats the survey twice per election timeout until it is finished. */
     void run(RaftServer.Division division) {
         while (!finished && division.getInfo().isAlive()) {
-            Map<RaftPeerId, CompletableFuture<Optional<TermIndex>>> asked = new HashMap<>();
+            Map<RaftPeerId, CompletableFuture<Optional<TermIndex>>> pending = new HashMap<>();
             for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
                 if (!peer.getId().equals(division.getId())) {
-                    asked.put(
+                    pending.put(
                             peer.getId(),
-                            CompletableFuture.supplyAsync(() -> ask(division, peer), Thread::startVirtualThread));
+                            CompletableFuture.supplyAsync(() -> query(division, peer), Thread::startVirtualThread));
                 }
             }
-            Map<RaftPeerId, Optional<TermIndex>> answers = new HashMap<>();
-            asked.forEach((peer, answer) -> answers.put(peer, answer.join()));
-            record(answers);
+            Map<RaftPeerId, Optional<TermIndex>> responses = new HashMap<>();
+            pending.forEach((peer, response) -> responses.put(peer, response.join()));
+            record(responses);
             LockSupport.parkNanos(division.properties().minRpcTimeout().toLong(TimeUnit.NANOSECONDS) / 2);
         }
     }
 
-    /** Takes the answers of one round. A member that has not answered has an empty one. */
-    void record(Map<RaftPeerId, Optional<TermIndex>> answers) {
-        lastEntries.keySet().retainAll(answers.keySet());
-        failures.keySet().retainAll(answers.keySet());
+    /** Records the responses of one round. A member that did not respond maps to empty. */
+    void record(Map<RaftPeerId, Optional<TermIndex>> responses) {
+        lastEntries.keySet().retainAll(responses.keySet());
+        failures.keySet().retainAll(responses.keySet());
         boolean complete = true;
-        for (var answer : answers.entrySet()) {
-            RaftPeerId peer = answer.getKey();
-            if (answer.getValue().isPresent()) {
-                lastEntries.put(peer, answer.getValue().get());
+        for (var response : responses.entrySet()) {
+            RaftPeerId peer = response.getKey();
+            if (response.getValue().isPresent()) {
+                lastEntries.put(peer, response.getValue().get());
                 failures.remove(peer);
             } else if (failures.merge(peer, 1, Integer::sum) >= FAILURES_MAX) {
                 lastEntries.put(peer, TermIndex.PROTO_DEFAULT);
@@ -95,7 +98,7 @@ final class PeerSurvey {
         }
     }
 
-    private static Optional<TermIndex> ask(RaftServer.Division division, RaftPeer peer) {
+    private static Optional<TermIndex> query(RaftServer.Division division, RaftPeer peer) {
         var header = RaftRpcRequestProto.newBuilder()
                 .setRequestorId(REQUESTOR)
                 .setReplyId(peer.getId().toByteString())

@@ -19,13 +19,13 @@ import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ratis's sender of entries to one follower, for a log with one entry under way.
+ * Adapts Ratis's per-follower log appender to a log with only one entry in flight.
  *
- * <p>Ratis counts on the next entry to make up for two losses: of a signal that comes just before the sender waits, and of
- * an acknowledgement on a connection that breaks. Here the next entry waits for this one, so the shard would stand still.
+ * <p>Ratis relies on the next entry to recover from two losses: a signal that arrives just before the appender waits,
+ * and an acknowledgement on a broken connection. Here the next entry waits for this one, so the shard would stall.
  */
 final class PromptAppender extends GrpcLogAppender {
-    private final KeptSignal signal = new KeptSignal();
+    private final StickySignal signal = new StickySignal();
 
     PromptAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
         super(server, leader, follower);
@@ -41,7 +41,7 @@ final class PromptAppender extends GrpcLogAppender {
         return signal;
     }
 
-    /** Ratis also calls this for every answer and every commit, which give the sender nothing to do. */
+    /** Ratis also calls this for every response and every commit, which give the appender nothing to do. */
     @Override
     public void notifyLogAppender() {
         if (!isRunning() || shouldSendAppendEntries()) {
@@ -49,7 +49,10 @@ final class PromptAppender extends GrpcLogAppender {
         }
     }
 
-    /** The answer to a heartbeat acknowledges no entry. So the last entry follows it again, if a commit waits in vain. */
+    /**
+     * A heartbeat response acknowledges no entry, so the last entry is resent after a heartbeat if its commit is
+     * pending.
+     */
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat)
             throws RaftLogIOException {
@@ -71,7 +74,7 @@ final class PromptAppender extends GrpcLogAppender {
         try {
             return super.newAppendEntriesRequest(call, heartbeat);
         } catch (RaftLogIOException e) {
-            // An entry that a snapshot has just replaced is no damage.
+            // An entry that a snapshot has just replaced does not indicate damage.
             long first = getRaftLog().getStartIndex();
             if (isRunning() && first >= 0 && first <= getFollower().getNextIndex()) {
                 ShardMachine.of(getServer()).guard().fail("its log cannot be read: " + RaftHost.describe(e));
@@ -80,7 +83,7 @@ final class PromptAppender extends GrpcLogAppender {
         }
     }
 
-    /** Ratis assumes that a follower keeps what it has acknowledged, and would not send it again. */
+    /** Ratis assumes that a follower retains what it has acknowledged, and would not resend it. */
     @Override
     protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
         boolean lacksEntries = requestFirstIndex < 0 || replyNextIndex < requestFirstIndex;
@@ -91,7 +94,7 @@ final class PromptAppender extends GrpcLogAppender {
         return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
     }
 
-    /** Checks the snapshot before its last chunk, for which the follower gives up its own state. */
+    /** Verifies the snapshot before sending its last chunk, which makes the follower discard its own state. */
     @Override
     public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
         if (snapshot.getFiles().stream()
@@ -122,11 +125,11 @@ final class PromptAppender extends GrpcLogAppender {
         }
     }
 
-    /** A signal for one thread, which stays until that thread waits. */
-    static final class KeptSignal extends AwaitForSignal {
+    /** A signal for one thread, which stays set until that thread waits. */
+    static final class StickySignal extends AwaitForSignal {
         private final BlockingQueue<Boolean> given = new ArrayBlockingQueue<>(1);
 
-        KeptSignal() {
+        StickySignal() {
             super("appender");
         }
 

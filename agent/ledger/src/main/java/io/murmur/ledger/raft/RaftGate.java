@@ -27,10 +27,10 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Keeps from Ratis the messages that it must not answer, and records what its replies promise.
+ * Filters the messages that reach Ratis, and records the votes and acknowledgements in its replies.
  *
- * <p>Ratis does not check whom a message is for. An agent with a new disk at an old address would acknowledge entries
- * in the name of its old self, and count twice. Ratis's own services for clients and administrators are closed.
+ * <p>Ratis does not check a message's recipient. An agent with a new disk at an old address would acknowledge entries
+ * under its old id, and count twice. Ratis's own client and admin services are disabled.
  */
 final class RaftGate implements ServerInterceptor {
     private static final String RAFT = "ratis.grpc.RaftServerProtocolService";
@@ -72,7 +72,9 @@ final class RaftGate implements ServerInterceptor {
         };
     }
 
-    /** Records the vote or the acknowledgement in a reply. Returns false if that fails, and the reply must not leave. */
+    /**
+     * Records the vote or the acknowledgement in a reply. Returns false if that fails; the reply must then be dropped.
+     */
     private boolean recorded(Object reply) {
         return switch (reply) {
             case RequestVoteReplyProto vote -> recorded(vote.getServerReply(), ReplicaGuard::recordVote);
@@ -100,9 +102,9 @@ final class RaftGate implements ServerInterceptor {
     }
 
     /**
-     * Ratis takes an empty log for a lost disk, and does not count its vote. Here such a voter is a founder that has
-     * missed the first entry, or one whose {@link ReplicaGuard} knows what it has lost, and the quorum may need it. A
-     * vote that does not name its log is counted.
+     * Ratis treats an empty log as a lost disk, and does not count its vote. Here such a voter is a founder that has
+     * missed the first entry, or one whose {@link ReplicaGuard} knows what it has lost, and the quorum may need it.
+     * Ratis does count a vote that omits the last entry.
      */
     @SuppressWarnings("unchecked") // the copy has the class of the original
     private static <A> A withoutEmptyLog(A reply) {
@@ -112,7 +114,9 @@ final class RaftGate implements ServerInterceptor {
                 : reply;
     }
 
-    /** Each chunk of a snapshot names the members, and Ratis syncs them each time. The first and the last are enough. */
+    /**
+     * Each snapshot chunk carries the configuration, and Ratis syncs it each time. The first and the last are enough.
+     */
     @SuppressWarnings("unchecked") // the copy has the class of the original
     private static <Q> Q withoutRepeatedMembers(Q message) {
         return message instanceof InstallSnapshotRequestProto install

@@ -41,10 +41,10 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.ProtoUtils;
 
-/** The Raft server of an agent: one port for all its replicas, which start and stop one by one. */
+/** An agent's Raft server. All replicas share one port, and start and stop independently. */
 public final class RaftHost implements AutoCloseable {
 
-    /** The folder of all replicas, inside the ledger's directory. */
+    /** The parent directory of all replicas, inside the ledger's directory. */
     public static final String SHARDS = "shards";
 
     private final Map<RaftGroupId, ShardMachine> machines = new ConcurrentHashMap<>();
@@ -65,7 +65,7 @@ public final class RaftHost implements AutoCloseable {
                         .intercept(new RemovedKeyGuard(tls))
                         .keepAliveTime(30, TimeUnit.SECONDS));
         RaftProperties properties = RaftTuning.of(settings);
-        // A new server opens all groups that it finds, and fails if one does. So it is shown their folder afterwards.
+        // A new server opens every group that it finds, and fails if one does. So the real directory is set afterwards.
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(settings.directory().resolve("none").toFile()));
         server = RaftServer.newBuilder()
@@ -80,7 +80,7 @@ public final class RaftHost implements AutoCloseable {
     }
 
     public void listen() throws IOException {
-        // Ratis would end the process if the port is taken, and on any thread's uncaught exception.
+        // Ratis would exit the process if the port is in use, and on any thread's uncaught exception.
         Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();
         Thread.setDefaultUncaughtExceptionHandler(handler);
@@ -94,7 +94,7 @@ public final class RaftHost implements AutoCloseable {
         }
     }
 
-    /** Starts a replica from what its folder holds. */
+    /** Starts a replica from its directory. */
     public ShardReplica open(Charter charter, ShardSeat seat, List<LedgerMachine> own, Consumer<LedgerEvent> events)
             throws IOException {
         RaftGroupId id = groupId(charter, seat.shard());
@@ -103,7 +103,7 @@ public final class RaftHost implements AutoCloseable {
         ReplicaGuard guard = new ReplicaGuard(folder, server.getId().toString(), seat, sole, events);
         ShardMachine machine = new ShardMachine(
                 seat, folder, guard, pieces -> new ShardState(own, charter.shardBytesMax(), pieces), events);
-        // The first members only count until the log names any.
+        // The initial members apply only until the log contains a configuration.
         List<LedgerPeer> first = seat.term() == 0 ? charter.members().get(seat.shard()) : List.of();
         RaftGroup group = RaftGroup.valueOf(id, ShardGroup.toRatis(first));
         try {
@@ -122,7 +122,7 @@ public final class RaftHost implements AutoCloseable {
         }
     }
 
-    /** Stops a replica and keeps its folder. */
+    /** Stops a replica without deleting its directory. */
     public void stop(Charter charter, int shard) throws IOException {
         RaftGroupId id = groupId(charter, shard);
         ShardMachine machine = machines.remove(id);
@@ -140,7 +140,7 @@ public final class RaftHost implements AutoCloseable {
         return new RaftRedirects(CandidateGate.unwrap(server.getServerRpc()).getProxies(), locate);
     }
 
-    /** Returns whether Raft's connection to a member works. It asks for a vote in no group, which the gate refuses. */
+    /** Returns whether Raft's connection to a member works. Requests a vote in no group, which the gate rejects. */
     public boolean probe(LedgerPeer peer) {
         var header = RaftRpcRequestProto.newBuilder()
                 .setReplyId(RaftPeerId.valueOf(peer.id()).toByteString())
@@ -156,16 +156,16 @@ public final class RaftHost implements AutoCloseable {
         }
     }
 
-    /** Gives up Raft's connection to a member. After a long cut, TCP and gRPC would wait minutes to try it again. */
+    /** Resets Raft's connection to a member. After a long partition, TCP and gRPC would wait minutes to retry. */
     public void reconnect(LedgerPeer peer) {
         server.getServerRpc().handleException(RaftPeerId.valueOf(peer.id()), new IOException("silent"), true);
     }
 
-    /** Gives up Raft's connections to all members. Each takes a few seconds to end. */
+    /** Resets Raft's connections to all members. Each takes a few seconds to close. */
     public void reconnectAll() throws IOException {
-        try (ExecutorService together = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             for (RaftGroup group : server.getGroups()) {
-                group.getPeers().forEach(peer -> together.execute(() -> reconnect(ShardGroup.fromRatis(peer))));
+                group.getPeers().forEach(peer -> executor.execute(() -> reconnect(ShardGroup.fromRatis(peer))));
             }
         }
     }
@@ -185,14 +185,14 @@ public final class RaftHost implements AutoCloseable {
     }
 
     /**
-     * Returns the index of the highest entry that the replica in a folder has acknowledged. It is -1 if the folder has
-     * no mark, and {@link Long#MAX_VALUE} if the replica has lost an unknown number of entries.
+     * Returns the index of the highest entry that the replica in a directory has acknowledged: -1 if it has no mark,
+     * and {@link Long#MAX_VALUE} if it has lost an unknown number of entries.
      */
     public static long acknowledgedIndex(Path folder) throws IOException {
         return MarkFiles.readLastIndex(folder);
     }
 
-    /** Returns the first cause of a failure, in one line. */
+    /** Returns the root cause of a failure, in one line. */
     public static String describe(Throwable failure) {
         Throwable cause = failure.getCause();
         String message = failure.getMessage();
@@ -206,7 +206,7 @@ public final class RaftHost implements AutoCloseable {
 
     static void require(RaftClientReply reply) throws IOException {
         if (!reply.isSuccess()) {
-            throw new IOException("Raft refused", reply.getException());
+            throw new IOException("Raft rejected the request", reply.getException());
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
-/** Ratis's files of the vote and of the members. They have no checksums, so they are checked against the mark. */
+/** Ratis's vote and configuration files. They have no checksums, so they are checked against the mark. */
 final class RaftMetaFiles {
     private record Vote(long term, String candidate) {}
 
@@ -27,7 +27,7 @@ final class RaftMetaFiles {
         this.membersFile = current.resolve("raft-meta.conf");
     }
 
-    /** Returns the index of the entry in a file of members, or -1 if the file is empty or malformed. */
+    /** Returns the index of the entry in a configuration file, or -1 if the file is empty or malformed. */
     static long membersIndex(Bytes file) {
         try {
             LogEntryProto entry = LogEntryProto.parseFrom(file.toArray());
@@ -46,8 +46,8 @@ final class RaftMetaFiles {
     }
 
     /**
-     * Returns a mark that also has what Ratis wrote after it. Newer members count only if the snapshot covers them:
-     * otherwise the log has them, with a checksum.
+     * Returns the mark, updated with what Ratis wrote after it. A newer configuration is used only if the snapshot
+     * covers it: otherwise the log has it, with a checksum.
      */
     ReplicaMark update(ReplicaMark mark, long snapshotIndex) throws IOException {
         ReplicaMark voted = readVote()

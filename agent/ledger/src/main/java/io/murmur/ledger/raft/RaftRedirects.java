@@ -14,10 +14,10 @@ import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.function.CheckedFunction;
 
 /**
- * Makes Raft connect to the current address of a member, and not to the one in its log.
+ * Makes Raft connect to a member's current address instead of the one in its log.
  *
- * <p>The log cannot be corrected first: that needs a quorum, and a quorum needs the addresses. A wrong address is harmless,
- * because {@link RaftGate} refuses messages for another member.
+ * <p>The log cannot be corrected first: that needs a quorum, and a quorum needs the addresses. A wrong address is
+ * harmless, because {@link RaftGate} rejects messages for another member.
  */
 public final class RaftRedirects {
     private final PeerProxyMap<?> proxies;

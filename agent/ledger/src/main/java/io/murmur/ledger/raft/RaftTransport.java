@@ -13,7 +13,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/** Ratis's transport by gRPC, with {@link SwarmTls} and a {@link PromptAppender}. Ratis finds it by the name of this class. */
+/** Ratis's gRPC transport, with {@link SwarmTls} and a {@link PromptAppender}. Ratis loads it by class name. */
 public final class RaftTransport implements RpcType {
     static final String TLS = "murmur.tls";
 

@@ -10,7 +10,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** The settings of Ratis, where its defaults do not fit. */
+/** Overrides of Ratis's defaults. */
 final class RaftTuning {
     private static final SizeInBytes ENTRY_MAX = SizeInBytes.valueOf("2MB");
 
@@ -38,16 +38,16 @@ final class RaftTuning {
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(2 * timeoutMillis));
         // A shard with one or two replicas could not move otherwise.
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(properties, true);
-        // By default, a pause of a minute closes the server for good.
+        // By default, a one-minute pause closes the server permanently.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(3650, TimeUnit.DAYS));
         RaftServerConfigKeys.setStagingTimeout(properties, millis(10_000));
         RaftServerConfigKeys.setStagingCatchupGap(properties, 100);
-        // The shard itself recognises repeated requests.
+        // The shard deduplicates retries itself.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, millis(1000));
     }
 
     private static void log(RaftProperties properties, boolean durable) {
-        // The in-memory log of Ratis cannot take a snapshot from a leader. A log that nobody waits for can.
+        // Ratis's in-memory log cannot install a leader's snapshot, so a non-durable ledger uses an unsynced file log.
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, !durable);
         // Each commit would otherwise be followed by an entry that records it, with a sync of its own.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
@@ -60,7 +60,7 @@ final class RaftTuning {
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, ENTRY_MAX);
-        // The chunks under way must be answered within three seconds, also over a slow link.
+        // Chunks in flight must be acknowledged within three seconds, even over a slow link.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SizeInBytes.ONE_MB);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,3, 200ms,2000000000");

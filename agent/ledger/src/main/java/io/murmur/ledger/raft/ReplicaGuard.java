@@ -25,9 +25,9 @@ import org.apache.ratis.util.FileUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that a replica never votes with less than it has acknowledged.
+ * Ensures that a replica never votes with less than it has acknowledged.
  *
- * <p>Every acknowledgement raises the {@link ReplicaMark} before it leaves. A replica whose log ends below its mark
+ * <p>Every acknowledgement raises the {@link ReplicaMark} before it is sent. A replica whose log ends below its mark
  * follows a leader as usual, but votes as if it still had the lost entries, and so not for itself. A method that cannot
  * write throws {@link UncheckedIOException} and fails the replica.
  */
@@ -38,7 +38,7 @@ final class ReplicaGuard implements Closeable {
         void run() throws IOException;
     }
 
-    private final Path folder;
+    private final Path directory;
     private final Path current;
     private final ShardSeat seat;
     private final MarkFiles marks;
@@ -50,29 +50,31 @@ final class ReplicaGuard implements Closeable {
     private volatile @Nullable String loss;
     private volatile @Nullable String failure;
 
-    /** The commit index of the latest leader when it first called. A replica that has this entry has caught up. */
+    /** The latest leader's commit index at its first request. A replica that has this entry has caught up. */
     private volatile @Nullable TermIndex target;
 
     private @Nullable Path syncedSegment;
     private ReplicaMark syncedMark = ReplicaMark.EMPTY;
     private long syncedNanos = System.nanoTime();
 
-    /** Makes a guard, which touches no file before {@link #open}. {@code sole} says that there is no other replica. */
-    ReplicaGuard(Path folder, String member, ShardSeat seat, boolean sole, Consumer<LedgerEvent> events) {
-        this.folder = folder;
-        this.current = folder.resolve("current");
+    /**
+     * Creates a guard, which touches no file before {@link #open}. {@code sole} means that there is no other replica.
+     */
+    ReplicaGuard(Path directory, String member, ShardSeat seat, boolean sole, Consumer<LedgerEvent> events) {
+        this.directory = directory;
+        this.current = directory.resolve("current");
         this.seat = seat;
-        this.marks = new MarkFiles(folder, member, seat);
-        this.lastEntry = sole ? new LastEntryCopy(folder) : null;
+        this.marks = new MarkFiles(directory, member, seat);
+        this.lastEntry = sole ? new LastEntryCopy(directory) : null;
         this.events = events;
     }
 
-    /** Repairs the folder. This must come before Ratis opens it. */
+    /** Repairs the directory. Must be called before Ratis opens it. */
     void open() throws IOException {
-        CrashRepair.Result result = CrashRepair.repair(folder, marks, lastEntry != null);
+        CrashRepair.Result result = CrashRepair.repair(directory, marks, lastEntry != null);
         mark = result.mark();
         result.findings().forEach(finding -> report(finding + "; the replica starts with what is intact"));
-        result.loss().ifPresent(this::beginHealing);
+        result.loss().ifPresent(this::startHealing);
     }
 
     void attach(RaftServer.Division opened) {
@@ -95,7 +97,7 @@ final class ReplicaGuard implements Closeable {
                         .anyMatch(peer -> peer.getId().equals(opened.getId()));
     }
 
-    /** Learns from a leader's request how far the log is committed, and how far this replica once knew it to be. */
+    /** Reads from a leader's request its commit index, and the commit index that this replica last reported. */
     void observe(AppendEntriesRequestProto append) {
         if (survey.isFinished()) {
             return;
@@ -105,7 +107,7 @@ final class ReplicaGuard implements Closeable {
             long known = commitIndex(append, append.getServerRequest().getReplyId());
             TermIndex old = target;
             if (old == null && known > Math.max(mark.lastIndex(), seat.index()) && term >= mark.lastTerm()) {
-                beginHealing("its peers saw it commit entry " + known + ", so " + folder + " is an old copy");
+                startHealing("its peers saw it commit entry " + known + ", so " + directory + " is an old copy");
                 update(mark.withLast(TermIndex.valueOf(term, known)));
                 marks.sync();
             }
@@ -153,7 +155,7 @@ final class ReplicaGuard implements Closeable {
                 update(mark.withLast(entry));
             }
             if (loss != null && mark.compareLast(entry) == 0) {
-                FileUtils.deleteFully(folder.resolve(CrashRepair.DAMAGED));
+                FileUtils.deleteFully(directory.resolve(CrashRepair.DAMAGED));
                 loss = null;
                 events.accept(new LedgerEvent.Healed(seat.shard()));
             }
@@ -174,32 +176,36 @@ final class ReplicaGuard implements Closeable {
         });
     }
 
-    /** Makes the term and the vote durable. Ratis renames their file, but does not sync its folder. */
+    /** Makes the term and the vote durable. Ratis renames their file, but does not sync its directory. */
     void recordVote() {
         write(() -> {
             RaftStorageMetadata vote =
                     requireNonNull(division).getRaftStorage().getMetadataFile().getMetadata();
             ReplicaMark voted = mark.withVote(vote.getTerm(), vote.getVotedFor().toString());
             if (!voted.equals(mark)) {
-                syncFolder();
+                syncDirectory();
                 update(voted);
             }
         });
     }
 
-    /** Makes the members durable. Ratis only logs a failure to write them, and a restart would find older ones. */
+    /**
+     * Makes the configuration durable. Ratis only logs a failure to write it, and a restart would find an older one.
+     */
     void recordMembers(long index) {
         write(() -> {
             Bytes members = new RaftMetaFiles(current).readMembers();
             if (RaftMetaFiles.membersIndex(members) < index) {
                 throw new IOException("the list of members is not stored");
             }
-            syncFolder();
+            syncDirectory();
             update(mark.withMembers(members));
         });
     }
 
-    /** Syncs the mark every few seconds. A power cut only lowers it, which matters if the log is damaged as well. */
+    /**
+     * Syncs the mark every few seconds. A power failure only lowers it, which matters if the log is damaged as well.
+     */
     void syncMark() throws IOException {
         ReplicaMark now = mark;
         if (System.nanoTime() - syncedNanos >= SYNC_NANOS && !now.equals(syncedMark)) {
@@ -229,10 +235,10 @@ final class ReplicaGuard implements Closeable {
         marks.close();
     }
 
-    private void beginHealing(String what) {
+    private void startHealing(String what) {
         String message = "the replica has lost entries: " + what + ". It votes only for logs that have them, until a"
-                + " leader has sent them again. Keep its folder and start the other members;"
-                + " if they are lost for good, see murmur ledger recover";
+                + " leader has sent them again. Keep its directory and start the other members;"
+                + " if they are permanently lost, see murmur ledger recover";
         loss = message;
         report(message);
     }
@@ -248,19 +254,22 @@ final class ReplicaGuard implements Closeable {
         return entry == null ? TermIndex.INITIAL_VALUE : entry;
     }
 
-    /** Ratis does not sync the name of a new segment. It begins one when the last is full, and with each term. */
+    /**
+     * Ratis does not sync the directory entry of a new segment. It starts one when the last is full, and with each
+     * term.
+     */
     private void syncNewSegment(TermIndex entry) throws IOException {
         Path known = syncedSegment;
         if (known == null || entry.getTerm() != mark.lastTerm() || !Files.exists(known)) {
             syncedSegment = FramedFiles.list(current, LogSegmentFile.OPEN_PREFIX).stream()
                     .findAny()
                     .orElse(null);
-            syncFolder();
+            syncDirectory();
         }
     }
 
-    /** Unlike a FileChannel, this kind does not fail in a thread that Ratis has interrupted. */
-    private void syncFolder() throws IOException {
+    /** Unlike a FileChannel, an asynchronous channel does not fail in a thread that Ratis has interrupted. */
+    private void syncDirectory() throws IOException {
         try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(current)) {
             channel.force(true);
         }

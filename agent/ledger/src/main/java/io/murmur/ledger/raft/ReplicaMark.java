@@ -6,8 +6,8 @@ import org.apache.ratis.server.protocol.TermIndex;
 /**
  * What a replica has promised its peers, and must still honour if its other files are damaged.
  *
- * <p>From the log alone, a torn entry that was never acknowledged looks like an acknowledged one that the disk has lost
- * (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). The mark tells them apart.
+ * <p>The log alone cannot distinguish a torn entry that was never acknowledged from an acknowledged one that the disk
+ * has lost (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018). The mark can.
  *
  * @param votedFor the member that got the vote in {@code term}, or empty
  * @param lastTerm the term of the highest acknowledged entry

@@ -23,7 +23,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
 
-/** The Raft group of a shard as one replica sees it: its members, its leader, and changes of both. */
+/** One replica's view of its Raft group, with membership changes and leadership transfer. */
 public final class ShardGroup {
     private final RaftServer.Division division;
 
@@ -42,7 +42,7 @@ public final class ShardGroup {
                 .map(ShardGroup::fromRatis);
     }
 
-    /** Returns the members. During a change, these are the old and the new ones. */
+    /** Returns the members. During joint consensus, these are the old and the new ones. */
     public List<LedgerPeer> members() {
         return division.getRaftConf().getAllPeers().stream()
                 .map(ShardGroup::fromRatis)
@@ -51,12 +51,12 @@ public final class ShardGroup {
                 .toList();
     }
 
-    /** Returns the index of the entry that names the members. */
+    /** Returns the index of the current configuration entry. */
     public long membersIndex() {
         return division.getRaftConf().getLogEntryIndex();
     }
 
-    /** Returns whether no change of the members is under way. */
+    /** Returns whether no membership change is in progress. */
     public boolean isSettled() {
         RaftConfiguration members = division.getRaftConf();
         return members.getPreviousPeers().isEmpty() && members.getLogEntryIndex() <= commitIndex();
@@ -89,7 +89,7 @@ public final class ShardGroup {
         return info.isCandidate() ? LedgerStatus.Part.CANDIDATE : LedgerStatus.Part.FOLLOWER;
     }
 
-    /** Returns for how long each follower has not answered. Only a leader has followers. */
+    /** Returns the time since each follower last responded. Empty unless this replica leads. */
     public Map<LedgerPeer, Duration> silences() {
         Map<LedgerPeer, Duration> silences = new LinkedHashMap<>();
         for (ServerRpcProto follower :
@@ -101,7 +101,9 @@ public final class ShardGroup {
         return silences;
     }
 
-    /** Brings the newcomer up to date and changes the members by joint consensus, if they are still these. */
+    /**
+     * Catches up the new member as a learner, then swaps it in by joint consensus. Fails if the members have changed.
+     */
     public void swap(List<LedgerPeer> members, ShardPlacement.Swap swap) throws IOException {
         List<LedgerPeer> next = new ArrayList<>(members);
         next.set(next.indexOf(swap.out()), swap.in());
@@ -119,14 +121,14 @@ public final class ShardGroup {
                         change)));
     }
 
-    /** Gives up the connection to a newcomer that failed. It may be left from an earlier membership, under an old key. */
+    /** Resets the connection to a learner that failed. It may be left from an earlier membership, under an old key. */
     public void reconnect(LedgerPeer peer) {
         division.getRaftServer()
                 .getServerRpc()
                 .handleException(RaftPeerId.valueOf(peer.id()), new IOException("failed"), true);
     }
 
-    /** Hands the leadership to a follower, without waiting for an election timeout. */
+    /** Transfers leadership to a follower, without waiting for an election timeout. */
     public void handOver(LedgerPeer successor) throws IOException {
         RaftHost.require(division.getRaftServer()
                 .transferLeadership(new TransferLeadershipRequest(

@@ -36,17 +36,17 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/** Feeds a {@link ShardState} with what Ratis commits, and guards it with its monitor. */
+/** Applies committed Ratis entries to a {@link ShardState}, which this object's monitor guards. */
 final class ShardMachine extends BaseStateMachine {
 
-    /** What a batch came to. */
+    /** The result of applying a batch. */
     record Outcome(long term, long index, List<List<ShardAnswer>> answers) {}
 
     private final Function<List<SnapshotPiece>, ShardState> restore;
     private final Consumer<LedgerEvent> events;
     private final ShardSnapshots snapshots;
     private final Map<Long, CompletableFuture<Outcome>> awaited = new ConcurrentHashMap<>();
-    private final AtomicLong toldTerm = new AtomicLong();
+    private final AtomicLong reportedTerm = new AtomicLong();
     private final ShardSeat seat;
     private final ReplicaGuard guard;
     private volatile @Nullable String failure;
@@ -65,7 +65,7 @@ final class ShardMachine extends BaseStateMachine {
 
     ShardMachine(
             ShardSeat seat,
-            Path folder,
+            Path directory,
             ReplicaGuard guard,
             Function<List<SnapshotPiece>, ShardState> restore,
             Consumer<LedgerEvent> events) {
@@ -73,7 +73,7 @@ final class ShardMachine extends BaseStateMachine {
         this.guard = guard;
         this.restore = restore;
         this.events = events;
-        this.snapshots = new ShardSnapshots(folder);
+        this.snapshots = new ShardSnapshots(directory);
         this.state = restore.apply(List.of());
         this.sizes = state.sizes();
     }
@@ -146,7 +146,7 @@ final class ShardMachine extends BaseStateMachine {
         return sizes;
     }
 
-    /** Returns for how long the present batch has been running. */
+    /** Returns how long the current batch has been running. */
     Duration running() {
         return Duration.ofNanos(midBatch ? System.nanoTime() - batchNanos : 0);
     }
@@ -155,7 +155,7 @@ final class ShardMachine extends BaseStateMachine {
         return reader.apply(state);
     }
 
-    /** Waits until there is a change after a position, or until a time. */
+    /** Waits for a change after a position, or until the deadline. */
     synchronized void awaitChange(long position, long endNanos) throws InterruptedException {
         while (state.position() <= position && endNanos - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
@@ -250,9 +250,9 @@ final class ShardMachine extends BaseStateMachine {
         if (member.getPeerId().equals(leader)) {
             guard.survey().finish();
         }
-        // Ratis tells the same leader again after each pre-vote that failed.
+        // Ratis reports the same leader again after each failed pre-vote.
         long now = term.getAsLong();
-        if (leader != null && toldTerm.getAndSet(now) != now) {
+        if (leader != null && reportedTerm.getAndSet(now) != now) {
             events.accept(new LedgerEvent.LeaderChanged(seat.shard(), now, LedgerPeer.nameOf(leader.toString())));
         }
     }
@@ -262,7 +262,7 @@ final class ShardMachine extends BaseStateMachine {
         guard.recordMembers(index);
     }
 
-    /** Unlocks the folder, which Ratis keeps locked after a failed start. */
+    /** Unlocks the directory, which Ratis leaves locked after a failed start. */
     void unlock() throws IOException {
         RaftStorage locked = storage;
         if (locked != null) {

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class ShardReplica {
     private static final long FOLLOW_NANOS = 1_000_000_000;
 
-    /** Other keys may change with every batch. A waiting reader looks at them only this often. */
-    private static final long LOOK_NANOS = 5_000_000;
+    /** Other keys may change with every batch, so a waiting reader rescans only this often. */
+    private static final long POLL_NANOS = 5_000_000;
 
     private static final long LOG_BYTES_MIN = 16 << 20;
 
@@ -69,17 +69,19 @@ public final class ShardReplica {
         return proposer.waited().compareTo(limit) > 0 || machine.running().compareTo(limit) > 0;
     }
 
-    /** Returns the sizes after the last batch. It never waits, so health and metrics outlive a state machine that hangs. */
+    /**
+     * Returns the sizes after the last batch. Never blocks, so health and metrics work even if a state machine hangs.
+     */
     public ShardSizes sizes() {
         return machine.sizes();
     }
 
-    /** Reads what this replica has applied, which may be stale. The shard waits meanwhile. */
+    /** Reads this replica's applied state, which may be stale. Blocks the shard meanwhile. */
     public <T> T read(Function<ShardState, T> reader) {
         return machine.read(reader);
     }
 
-    /** Returns the next changes under a prefix. It waits a second at most for the first. */
+    /** Returns the next changes under a prefix, waiting at most a second for the first. */
     public ChangeFeed.Stretch follow(String prefix, long after) throws InterruptedException {
         long end = System.nanoTime() + FOLLOW_NANOS;
         ChangeFeed.Stretch stretch = new ChangeFeed.Stretch(List.of(), after);
@@ -90,11 +92,11 @@ public final class ShardReplica {
             if (!stretch.changes().isEmpty() || System.nanoTime() - end >= 0) {
                 return stretch;
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
-    /** Reads the Merkle trie. It hashes the latest changes first if the trie is short of a position. */
+    /** Reads the Merkle trie, first hashing the latest changes if the trie is behind {@code position}. */
     public synchronized <T> T readTree(long position, Function<KeyTree, T> reader) {
         KeyTree current = tree == null ? new KeyTree(charter.ledger(), shard(), charter.shards()) : tree;
         tree = current;
@@ -109,7 +111,9 @@ public final class ShardReplica {
         tree = null;
     }
 
-    /** Takes a snapshot if the log has this many entries, or outweighs the last one. The shard goes on meanwhile. */
+    /**
+     * Takes a snapshot if the log has this many entries, or is larger than the last snapshot. The shard keeps running.
+     */
     public void compact(int entries) throws IOException {
         synchronized (compacting) {
             machine.guard().syncMark();
@@ -120,7 +124,7 @@ public final class ShardReplica {
         }
     }
 
-    /** Takes a snapshot unless the log is short. A newcomer loads a snapshot much faster than it replays a log. */
+    /** Takes a snapshot unless the log is short. A learner loads a snapshot much faster than it replays a log. */
     public void prepareTransfer() throws IOException {
         synchronized (compacting) {
             takeSnapshot(
@@ -148,7 +152,7 @@ public final class ShardReplica {
                 shard(), snapshots.index(), snapshots.bytes(), System.nanoTime() - began));
     }
 
-    /** Returns why this replica cannot go on, if it cannot. */
+    /** Returns why this replica has failed, if it has. */
     public Optional<String> failure() {
         return machine.failure();
     }
@@ -158,7 +162,7 @@ public final class ShardReplica {
         return machine.guard().loss();
     }
 
-    /** Returns whether Ratis has closed this replica, as it does with one that is no member any more. */
+    /** Returns whether Ratis has closed this replica, as it does after removing it from the group. */
     public boolean isClosed() {
         return !division.getInfo().isAlive();
     }

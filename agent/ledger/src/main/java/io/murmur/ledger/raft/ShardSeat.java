@@ -1,11 +1,11 @@
 package io.murmur.ledger.raft;
 
 /**
- * An agent's promise to keep a replica, with the term and index of the leader's log at the invitation. Both are 0 for
- * a founder.
+ * The assignment of a replica to an agent, with the term and index of the leader's log at the invitation. Both are 0
+ * for a founder.
  *
- * <p>The agent may have been a member before, and has then forgotten its votes and entries. All of those are older
- * than the seat. So the replica ignores older terms, and votes only for logs that reach the seat.
+ * <p>The agent may have been a member before, and has then lost its votes and entries. All of those predate the
+ * assignment, so the replica ignores older terms, and votes only for logs that reach this index.
  */
 public record ShardSeat(int shard, long term, long index) {
 

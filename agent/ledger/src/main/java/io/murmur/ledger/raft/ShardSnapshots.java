@@ -18,24 +18,24 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.FileUtils;
 import org.jspecify.annotations.Nullable;
 
-/** The one snapshot of a replica. A new one is written as a draft beside the running shard, and then takes its place. */
+/** Stores a replica's single snapshot. A new one is written as a draft while the shard runs, and then replaces it. */
 final class ShardSnapshots implements StateMachineStorage {
     static final String DRAFT = "snapshot.draft";
 
-    private final Path folder;
+    private final Path directory;
     private final Path published;
     private volatile @Nullable SingleFileSnapshotInfo latest;
     private @Nullable TermIndex drafted;
     private boolean installing;
 
-    ShardSnapshots(Path folder) {
-        this.folder = folder;
-        this.published = folder.resolve("sm");
+    ShardSnapshots(Path directory) {
+        this.directory = directory;
+        this.published = directory.resolve("sm");
     }
 
-    /** Returns the snapshots in a replica's folder. Only a crash leaves more than one. */
-    static List<SingleFileSnapshotInfo> newestFirst(Path folder) throws IOException {
-        return FramedFiles.list(folder.resolve("sm"), "snapshot.").stream()
+    /** Returns the snapshots in a replica's directory. Only a crash leaves more than one. */
+    static List<SingleFileSnapshotInfo> newestFirst(Path directory) throws IOException {
+        return FramedFiles.list(directory.resolve("sm"), "snapshot.").stream()
                 .filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
                         .matcher(file.toFile().getName())
                         .matches())
@@ -48,9 +48,9 @@ final class ShardSnapshots implements StateMachineStorage {
     /** Reads the newest snapshot. Returns no pieces if there is none. */
     synchronized List<SnapshotPiece> load() throws IOException {
         Files.createDirectories(published);
-        FramedFiles.force(folder);
+        FramedFiles.force(directory);
         installing = false;
-        SingleFileSnapshotInfo newest = newestFirst(folder).stream().findFirst().orElse(null);
+        SingleFileSnapshotInfo newest = newestFirst(directory).stream().findFirst().orElse(null);
         latest = newest;
         return newest == null ? List.of() : FramedFiles.read(newest.getFile().getPath(), SnapshotPiece.FORMAT);
     }
@@ -70,7 +70,7 @@ final class ShardSnapshots implements StateMachineStorage {
         synchronized (this) {
             drafted = null;
         }
-        FramedFiles.write(folder.resolve(DRAFT), SnapshotPiece.FORMAT, pieces);
+        FramedFiles.write(directory.resolve(DRAFT), SnapshotPiece.FORMAT, pieces);
         synchronized (this) {
             drafted = at;
         }
@@ -85,7 +85,7 @@ final class ShardSnapshots implements StateMachineStorage {
         }
         List<Path> old = FramedFiles.list(published, "snapshot.");
         Path file = published.resolve(SimpleStateMachineStorage.getSnapshotFileName(at.getTerm(), at.getIndex()));
-        FramedFiles.publish(folder.resolve(DRAFT), file);
+        FramedFiles.publish(directory.resolve(DRAFT), file);
         latest = describe(file);
         for (Path each : old) {
             Files.deleteIfExists(each);
@@ -93,10 +93,10 @@ final class ShardSnapshots implements StateMachineStorage {
         return at.getIndex();
     }
 
-    /** Forces a received snapshot to the disk. Ratis does not, though it drops the log next. */
+    /** Syncs a received snapshot. Ratis does not, although it drops the log next. */
     synchronized void beginInstall() throws IOException {
         installing = true;
-        for (Path transfer : FramedFiles.list(folder.resolve("tmp"), "")) {
+        for (Path transfer : FramedFiles.list(directory.resolve("tmp"), "")) {
             for (Path file : FramedFiles.list(transfer, "")) {
                 FramedFiles.force(file);
             }
@@ -104,9 +104,9 @@ final class ShardSnapshots implements StateMachineStorage {
         }
     }
 
-    /** Deletes what Ratis has left of transfers, once a later one has begun. */
+    /** Deletes the leftovers of interrupted transfers, once a later one has started. */
     synchronized void dropBrokenTransfers() throws IOException {
-        List<Path> transfers = FramedFiles.list(folder.resolve("tmp"), "");
+        List<Path> transfers = FramedFiles.list(directory.resolve("tmp"), "");
         long newest = transfers.stream()
                 .mapToLong(each -> each.toFile().lastModified())
                 .max()
@@ -119,7 +119,7 @@ final class ShardSnapshots implements StateMachineStorage {
     }
 
     void endInstall() throws IOException {
-        FileUtils.deleteFully(folder.resolve("tmp"));
+        FileUtils.deleteFully(directory.resolve("tmp"));
     }
 
     long index() {

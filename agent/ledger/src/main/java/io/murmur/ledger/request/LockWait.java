@@ -13,43 +13,43 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** One session's wait for a permit. It asks again whenever the lock changes, and each second to keep its place. */
+/** One session's wait for a permit. Retries whenever the lock changes, and every second to stay in the queue. */
 final class LockWait {
-    private static final long ASK_NANOS = 1_000_000_000;
+    private static final long RETRY_NANOS = 1_000_000_000;
 
     private final ShardLanes lanes;
-    private final ShardCommand.Acquire wish;
+    private final ShardCommand.Acquire request;
     private final Supplier<RequestTerms> terms;
-    private final RequestTerms patience;
+    private final RequestTerms waitDeadline;
     private final CompletableFuture<LedgerLock> result = new CompletableFuture<>();
 
-    /** Whether the session was seen without a permit. One that it holds afterwards is due to this wait. */
+    /** Whether the session was seen without a permit. If so, any permit that it holds later came from this wait. */
     private volatile boolean queued;
 
-    LockWait(ShardLanes lanes, ShardCommand.Acquire wish, Duration wait, Supplier<RequestTerms> terms) {
+    LockWait(ShardLanes lanes, ShardCommand.Acquire request, Duration wait, Supplier<RequestTerms> terms) {
         this.lanes = lanes;
-        this.wish = wish;
+        this.request = request;
         this.terms = terms;
-        this.patience = RequestTerms.within(wait);
+        this.waitDeadline = RequestTerms.within(wait);
     }
 
     CompletableFuture<LedgerLock> start() {
-        ask();
+        tryAcquire();
         return result;
     }
 
-    private void ask() {
+    private void tryAcquire() {
         if (result.isCancelled()) {
             withdraw();
             return;
         }
-        boolean stays = !patience.isOver();
+        boolean stays = !waitDeadline.isOver();
         ShardCommand command =
-                new ShardCommand.Acquire(wish.name(), wish.session(), wish.permits(), wish.value(), stays);
+                new ShardCommand.Acquire(request.name(), request.session(), request.permits(), request.value(), stays);
         var _ = lanes.submit(Sharding.LOCK_SHARD, command, terms.get()).whenComplete((answer, failure) -> {
             if (!(answer instanceof ShardAnswer.Locked(LedgerLock lock, long position))) {
                 result.completeExceptionally(LedgerException.of(requireNonNull(failure)));
-            } else if (stays && lock.token(wish.session()).isEmpty()) {
+            } else if (stays && lock.token(request.session()).isEmpty()) {
                 queued = true;
                 awaitChange(position);
             } else if (!result.complete(SessionCalls.forClients(lock))) {
@@ -59,20 +59,20 @@ final class LockWait {
     }
 
     private void awaitChange(long position) {
-        long nanos = Math.clamp(patience.endNanos() - System.nanoTime(), 0, ASK_NANOS);
+        long nanos = Math.clamp(waitDeadline.endNanos() - System.nanoTime(), 0, RETRY_NANOS);
         var _ = lanes.follow(
                         Sharding.LOCK_SHARD,
-                        StepRules.lockSubject(wish.name()),
+                        StepRules.lockSubject(request.name()),
                         position,
                         RequestTerms.within(Duration.ofNanos(nanos)))
                 .orTimeout(nanos, TimeUnit.NANOSECONDS)
-                .whenComplete((_, _) -> ask());
+                .whenComplete((_, _) -> tryAcquire());
     }
 
     private void withdraw() {
         if (queued) {
             var _ = lanes.submit(
-                    Sharding.LOCK_SHARD, new ShardCommand.Release(wish.name(), wish.session()), terms.get());
+                    Sharding.LOCK_SHARD, new ShardCommand.Release(request.name(), request.session()), terms.get());
         }
     }
 }

@@ -15,33 +15,33 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** A watch: at most one open question to the leader of each shard. A slow reader therefore costs no memory. */
+/** A watch with at most one long poll to each shard's leader, so that a slow reader costs no memory. */
 final class PrefixWatch implements LedgerWatch {
-    /** A short deadline for requests must not make every election interrupt a watch. */
+    /** Keeps a short request timeout from failing the watch at every election. */
     private static final Duration DEADLINE_MIN = Duration.ofSeconds(5);
 
     private final ShardLanes lanes;
     private final String prefix;
     private final Duration deadline;
     private final List<Long> positions;
-    private final Map<Integer, CompletableFuture<ChangeFeed.Stretch>> asked = new TreeMap<>();
+    private final Map<Integer, CompletableFuture<ChangeFeed.Stretch>> polls = new TreeMap<>();
     private boolean closed;
 
-    /** Begins after a cursor, or at the shards' present positions if it is empty. */
-    PrefixWatch(ShardLanes lanes, String prefix, String cursor, List<Long> present, Duration deadline) {
+    /** Starts after a cursor, or at the shards' current positions if it is empty. */
+    PrefixWatch(ShardLanes lanes, String prefix, String cursor, List<Long> current, Duration deadline) {
         this.lanes = lanes;
         this.prefix = prefix;
         this.deadline = deadline.compareTo(DEADLINE_MIN) < 0 ? DEADLINE_MIN : deadline;
-        this.positions = new ArrayList<>(present);
+        this.positions = new ArrayList<>(current);
         if (!cursor.isEmpty()) {
             String[] parts = cursor.split("\\.", -1);
             StepRules.require(
-                    parts.length == present.size() + 1
+                    parts.length == current.size() + 1
                             && cursor.matches(lanes.charter().ledger() + "(\\.\\d{1,18})+"),
-                    "this is no cursor of this ledger");
-            for (int shard = 0; shard < present.size(); shard++) {
+                    "the cursor does not belong to this ledger");
+            for (int shard = 0; shard < current.size(); shard++) {
                 positions.set(shard, Long.parseLong(parts[shard + 1]));
-                StepRules.require(positions.get(shard) <= present.get(shard), "the cursor lies in the future");
+                StepRules.require(positions.get(shard) <= current.get(shard), "the cursor is ahead of the ledger");
             }
         }
     }
@@ -57,26 +57,26 @@ final class PrefixWatch implements LedgerWatch {
                     new LedgerException(LedgerException.Reason.INVALID, "the watch is closed"));
         }
         for (int shard = 0; shard < positions.size(); shard++) {
-            var _ = asked.computeIfAbsent(
+            var _ = polls.computeIfAbsent(
                     shard, each -> lanes.follow(each, prefix, positions.get(each), RequestTerms.within(deadline)));
         }
-        return CompletableFuture.anyOf(asked.values().toArray(CompletableFuture<?>[]::new))
+        return CompletableFuture.anyOf(polls.values().toArray(CompletableFuture<?>[]::new))
                 .handle((_, _) -> collect());
     }
 
     private synchronized List<Changed> collect() {
-        List<Integer> done = asked.keySet().stream()
-                .filter(shard -> requireNonNull(asked.get(shard)).isDone())
+        List<Integer> done = polls.keySet().stream()
+                .filter(shard -> requireNonNull(polls.get(shard)).isDone())
                 .toList();
-        // A failure is told first and alone, so that no position moves past changes that the reader does not get.
+        // Report a failure before any changes, so that no position moves past changes that the reader does not receive.
         for (int shard : done) {
-            if (requireNonNull(asked.get(shard)).isCompletedExceptionally()) {
-                throw LedgerException.of(requireNonNull(asked.remove(shard)).exceptionNow());
+            if (requireNonNull(polls.get(shard)).isCompletedExceptionally()) {
+                throw LedgerException.of(requireNonNull(polls.remove(shard)).exceptionNow());
             }
         }
         List<Changed> changes = new ArrayList<>();
         for (int shard : done) {
-            ChangeFeed.Stretch stretch = requireNonNull(asked.remove(shard)).join();
+            ChangeFeed.Stretch stretch = requireNonNull(polls.remove(shard)).join();
             for (ChangeFeed.Numbered change : stretch.changes()) {
                 positions.set(shard, change.position());
                 changes.add(new Changed(change.value(), cursor()));

@@ -3,7 +3,7 @@ package io.murmur.ledger.request;
 import java.time.Duration;
 
 /**
- * What goes with every command of a request.
+ * The deadline and trace context shared by all commands of a request.
  *
  * @param endNanos the deadline, by {@link System#nanoTime}
  * @param trace a {@code traceparent}, or empty

@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The {@link Ledger} of one agent: it checks requests and turns them into commands for shards. */
+/** Implements {@link Ledger} by validating requests and routing them to shards as commands. */
 public final class RoutedLedger implements Ledger {
     private static final SecureRandom IDS = new SecureRandom();
 
@@ -40,7 +40,7 @@ public final class RoutedLedger implements Ledger {
     private final Duration deadline;
     private final String trace;
 
-    /** Makes the ledger of a named agent. {@code lanes} throws a {@link LedgerException} until there is a ledger. */
+    /** Creates the ledger of a named agent. {@code lanes} throws {@link LedgerException} until there is a ledger. */
     public RoutedLedger(
             String name, Supplier<ShardLanes> lanes, Supplier<LedgerStatus> status, Duration deadline, String trace) {
         this.name = name;

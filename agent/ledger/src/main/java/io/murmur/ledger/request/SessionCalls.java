@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * apply the log alike, so both facts are expressed in commands that all of them know:
  *
  * <ul>
- *   <li>The delay is a suffix of the owner's name. A leader of release a3b3cb8 closes the sessions of agents that gossip
+ *   <li>The delay is a suffix of the owner's name. A leader of release 0.2 closes the sessions of agents that gossip
  *       declares dead, and finds no agent of that name.
  *   <li>A revoked session holds a lock whose name no client can use. That lock disappears with the session.
  * </ul>
@@ -31,7 +31,7 @@ record SessionCalls(ShardCalls shards, RequestTerms terms) {
                 .thenApply(opened -> opened.getFirst().id());
     }
 
-    /** Checks first, so that a client that keeps trying cannot keep a revoked session open. */
+    /** Checks for revocation first, so that a client that keeps retrying cannot keep a revoked session open. */
     CompletableFuture<LedgerSession> renew(long id) {
         return lock(new ShardCommand.ReadLock(revocation(id)))
                 .thenCompose(revocation -> revocation.holders().isEmpty()
@@ -59,7 +59,7 @@ record SessionCalls(ShardCalls shards, RequestTerms terms) {
                         });
     }
 
-    /** A full lock table has no room for a revocation, and closing sessions is how clients make room. */
+    /** A full lock table cannot record a revocation, and closing sessions is how clients free space in it. */
     private CompletableFuture<Boolean> closeUnlessDelayed(long id, Throwable full) {
         return sessions(new ShardCommand.ListSessions())
                 .thenCompose(all -> all.stream()

@@ -5,10 +5,10 @@ import io.murmur.ledger.state.ShardAnswer;
 import io.murmur.ledger.state.ShardCommand;
 import java.util.concurrent.CompletableFuture;
 
-/** Gives a command to a shard, which applies it once at most. */
+/** Submits commands to shards, which apply each at most once. */
 public interface ShardCalls {
 
-    /** Returns the answer, which is never {@code Again} or {@code Failed}, or fails with a {@link LedgerException}. */
+    /** Returns the result, which is never {@code Again} or {@code Failed}, or fails with a {@link LedgerException}. */
     CompletableFuture<ShardAnswer> submit(int shard, ShardCommand command, RequestTerms terms);
 
     default CompletableFuture<Boolean> flag(int shard, ShardCommand command, RequestTerms terms) {

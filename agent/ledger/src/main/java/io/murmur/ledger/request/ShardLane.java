@@ -20,25 +20,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * This agent's commands for one shard. One parcel is under way at a time, and the next takes all that waited.
+ * Queues this agent's commands for one shard. One batch is in flight at a time, and the next includes all that waited.
  *
- * <p>A parcel that may have arrived is <em>in doubt</em>. It is repeated unchanged, so that the shard can recognise
- * it, until it is answered or all its deadlines have passed. A parcel that surely did not arrive is packed anew.
+ * <p>A batch that may have arrived is <em>in doubt</em>. It is retried unchanged, so that the shard can deduplicate it,
+ * until a response arrives or all its deadlines pass. The commands of a batch that certainly did not arrive are
+ * requeued.
  *
- * <p>A command that meets a reserved key is <em>parked</em>. It goes out again behind the next command that frees keys, or
- * after a pause if another agent frees them.
+ * <p>A command that meets a reserved key is <em>parked</em>. It is resent after the next command that frees keys, or
+ * after a pause in case another agent frees them.
  */
 final class ShardLane {
-    private static final int PARCEL_COMMANDS_MAX = 1024;
-    private static final int PARCEL_BYTES = 512 << 10;
+    private static final int BATCH_COMMANDS_MAX = 1024;
+    private static final int BATCH_BYTES = 512 << 10;
     private static final int OPEN_BYTES_MAX = 32 << 20;
     private static final int COMMAND_BYTES = 512;
     private static final int RETRY_MILLIS = 15;
     private static final int PARKED_MILLIS_MAX = 50;
     private static final int RESTORING_MILLIS = 250;
 
-    /** All commands of a parcel are concurrent, so any order is right. In this one, transactions cannot starve the others. */
-    private static final Comparator<Waiting> IN_PARCEL = Comparator.comparing((Waiting waiting) -> !waiting.frees())
+    /**
+     * The commands of a batch are concurrent, so any order is valid. This one keeps transactions from starving the
+     * others.
+     */
+    private static final Comparator<Waiting> BATCH_ORDER = Comparator.comparing((Waiting waiting) -> !waiting.frees())
             .thenComparing(waiting -> waiting.command instanceof ShardCommand.Prepare)
             .thenComparingInt(waiting -> -waiting.blocked);
 
@@ -60,7 +64,7 @@ final class ShardLane {
     private long sequence;
     private boolean busy;
     private volatile boolean closed;
-    private volatile String obstacle = "no answer";
+    private volatile String lastError = "no answer";
 
     ShardLane(int shard, ShardRoutes routes, Duration attempt) {
         this.shard = shard;
@@ -86,20 +90,20 @@ final class ShardLane {
     }
 
     private synchronized void park(Waiting waiting) {
-        List<Waiting> together = parked;
-        together.add(new Waiting(waiting.command, waiting.weight, waiting.terms, waiting.blocked + 1, waiting.answer));
-        if (together.size() == 1) {
+        List<Waiting> group = parked;
+        group.add(new Waiting(waiting.command, waiting.weight, waiting.terms, waiting.blocked + 1, waiting.answer));
+        if (group.size() == 1) {
             after(Math.min(2 + 4 * waiting.blocked, PARKED_MILLIS_MAX), () -> {
-                unpark(together);
+                unpark(group);
                 wake();
             });
         }
     }
 
-    private synchronized void unpark(List<Waiting> together) {
-        if (!together.isEmpty()) {
-            queue.addAll(together);
-            together.clear();
+    private synchronized void unpark(List<Waiting> group) {
+        if (!group.isEmpty()) {
+            queue.addAll(group);
+            group.clear();
             parked = new ArrayList<>();
         }
     }
@@ -122,7 +126,7 @@ final class ShardLane {
         List<Waiting> late = new ArrayList<>();
         long number;
         synchronized (this) {
-            for (int bytes = 0; !queue.isEmpty() && taken.size() < PARCEL_COMMANDS_MAX && bytes < PARCEL_BYTES; ) {
+            for (int bytes = 0; !queue.isEmpty() && taken.size() < BATCH_COMMANDS_MAX && bytes < BATCH_BYTES; ) {
                 Waiting next = queue.remove();
                 if (isOver(next)) {
                     late.add(next);
@@ -134,7 +138,7 @@ final class ShardLane {
                     unpark(parked);
                 }
             }
-            taken.sort(IN_PARCEL);
+            taken.sort(BATCH_ORDER);
             sent = taken;
             busy = !taken.isEmpty();
             number = ++sequence;
@@ -157,10 +161,10 @@ final class ShardLane {
         return new CommandBatch(sender, number, commands, traces);
     }
 
-    /** Each lost attempt gives the next more time, so that a slow leader is heard at last. */
-    private void send(CommandBatch parcel, List<Waiting> taken, int lost) {
+    /** Each lost attempt lengthens the next timeout, so that a slow leader eventually gets through. */
+    private void send(CommandBatch batch, List<Waiting> taken, int lost) {
         Duration timeout = attempt.multipliedBy(1L + Math.min(lost, 4));
-        var _ = routes.send(shard, new PeerRequest.Submit(parcel), timeout).whenComplete((reply, failure) -> {
+        var _ = routes.send(shard, new PeerRequest.Submit(batch), timeout).whenComplete((reply, failure) -> {
             if (reply instanceof PeerReply.Answered(List<ShardAnswer> answers)) {
                 for (int i = 0; i < taken.size(); i++) {
                     deliver(taken.get(i), answers.get(i));
@@ -168,27 +172,27 @@ final class ShardLane {
                 sendNext();
                 return;
             }
-            obstacle = reply instanceof PeerReply.Declined(String why) ? why : "no answer from its leader";
+            lastError = reply instanceof PeerReply.Declined(String why) ? why : "no answer from its leader";
             if (failure == null && lost == 0) {
-                unpack(taken);
+                requeue(taken);
                 after(RETRY_MILLIS, this::sendNext);
             } else {
-                after(RETRY_MILLIS, () -> repeat(parcel, taken, failure == null ? lost : lost + 1));
+                after(RETRY_MILLIS, () -> retry(batch, taken, failure == null ? lost : lost + 1));
             }
         });
     }
 
-    private synchronized void unpack(List<Waiting> taken) {
+    private synchronized void requeue(List<Waiting> taken) {
         taken.reversed().forEach(queue::addFirst);
         sent = List.of();
     }
 
-    private void repeat(CommandBatch parcel, List<Waiting> taken, int lost) {
+    private void retry(CommandBatch batch, List<Waiting> taken, int lost) {
         if (taken.stream().allMatch(this::isOver)) {
             taken.forEach(waiting -> giveUp(waiting, true));
             sendNext();
         } else {
-            send(parcel, taken, lost);
+            send(batch, taken, lost);
         }
     }
 
@@ -206,7 +210,7 @@ final class ShardLane {
         }
     }
 
-    /** Each refusal costs a log entry, so clients that retry without backoff would slow down the restore. */
+    /** Each rejection costs a log entry, so clients that retry without backoff would slow down the restore. */
     private void failLater(Waiting waiting, ShardAnswer.Failed failed) {
         long remainingMillis = TimeUnit.NANOSECONDS.toMillis(waiting.terms.endNanos() - System.nanoTime());
         after(
@@ -236,7 +240,7 @@ final class ShardLane {
     }
 
     private void giveUp(Waiting waiting, boolean inDoubt) {
-        String why = closed ? "this agent is stopping" : obstacle;
+        String why = closed ? "this agent is stopping" : lastError;
         if (inDoubt && !waiting.command.onlyReads()) {
             fail(
                     waiting,

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** This agent's ways to all shards of a ledger. */
+/** This agent's request queues, one for each shard. */
 public final class ShardLanes implements ShardCalls {
     private static final Duration QUERY_ATTEMPT = Duration.ofSeconds(2);
 
@@ -22,7 +22,7 @@ public final class ShardLanes implements ShardCalls {
     private final List<ShardLane> lanes;
     private volatile boolean closed;
 
-    /** Makes lanes that try another member if one has not answered within {@code attempt}. */
+    /** Creates lanes that try another member if one has not responded within {@code attempt}. */
     public ShardLanes(Charter charter, ShardRoutes routes, Duration attempt) {
         this.charter = charter;
         this.routes = routes;
@@ -36,7 +36,7 @@ public final class ShardLanes implements ShardCalls {
         return lanes.get(shard).submit(command, terms);
     }
 
-    /** Asks a leader for something that needs no entry in its log, until one answers. */
+    /** Sends a leader a request that needs no log entry, retrying until the deadline. */
     <T extends PeerReply> CompletableFuture<T> query(
             int shard, PeerRequest.Body request, Class<T> expected, RequestTerms terms) {
         return routes.send(shard, request, QUERY_ATTEMPT)
@@ -62,10 +62,10 @@ public final class ShardLanes implements ShardCalls {
                 .thenApply(PeerReply.Changes::stretch);
     }
 
-    /** Asks all shards at once. */
-    <T> CompletableFuture<List<T>> each(IntFunction<CompletableFuture<T>> ask) {
+    /** Calls all shards concurrently. */
+    <T> CompletableFuture<List<T>> each(IntFunction<CompletableFuture<T>> call) {
         List<CompletableFuture<T>> answers =
-                IntStream.range(0, lanes.size()).mapToObj(ask).toList();
+                IntStream.range(0, lanes.size()).mapToObj(call).toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
     }

@@ -5,12 +5,12 @@ import io.murmur.ledger.link.PeerRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** How requests reach the leaders of shards. */
+/** Routes requests to shard leaders. */
 public interface ShardRoutes {
 
-    /** Tries once, at the likeliest leader. A future that fails leaves open whether the request arrived. */
+    /** Makes one attempt, at the likeliest leader. If the future fails, the request may or may not have arrived. */
     CompletableFuture<PeerReply> send(int shard, PeerRequest.Body request, Duration timeout);
 
-    /** Fails with {@code INVALID} unless all agents have a state machine. */
+    /** Fails with {@code INVALID} unless all live agents have the named state machine. */
     void requireMachine(String name);
 }

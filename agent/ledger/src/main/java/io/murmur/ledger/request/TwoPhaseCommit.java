@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Drives one transaction through its shards. This agent keeps nothing that matters: the lowest shard coordinates, and
- * the decision is an entry of its log. Shards are prepared in ascending order, so transactions cannot deadlock.
+ * Drives one transaction through two-phase commit. This agent has no durable state: the lowest shard is the
+ * coordinator, and logs the decision. Shards are prepared in ascending order, so transactions cannot deadlock.
  */
 public final class TwoPhaseCommit {
     private static final Duration FINISH_TIME = Duration.ofSeconds(3);
@@ -42,15 +42,15 @@ public final class TwoPhaseCommit {
     }
 
     /**
-     * Ends a transaction that its agent seems to have left, and returns whether it committed. It aborts unless the
-     * coordinator has decided otherwise. Any agent may do this at any time.
+     * Resolves an apparently abandoned transaction, and returns whether it committed. It aborts unless the coordinator
+     * has already committed it. Any agent may do this at any time.
      */
     public static CompletableFuture<Boolean> resolve(ShardCalls calls, long id, List<Integer> shards) {
         return calls.flag(shards.getFirst(), new ShardCommand.Decide(id, false), RequestTerms.within(FINISH_TIME))
                 .thenCompose(committed -> finish(calls, id, shards, committed));
     }
 
-    /** The coordinator may forget a commit only when no participant can ask for it any more. */
+    /** The coordinator may forget a commit only after every participant has applied it. */
     private static CompletableFuture<Boolean> finish(ShardCalls calls, long id, List<Integer> shards, boolean commit) {
         RequestTerms terms = RequestTerms.within(FINISH_TIME);
         return CompletableFuture.allOf(shards.stream()
@@ -111,14 +111,14 @@ public final class TwoPhaseCommit {
                 })
                 .thenCompose(committed -> {
                     var _ = finish(calls, id, shards, committed);
-                    // A leader has aborted the transaction if it took too long. It then begins anew.
+                    // A leader aborts a transaction that takes too long. It is then retried.
                     return committed
                             ? CompletableFuture.completedFuture(LedgerResult.of(List.copyOf(values.values())))
                             : run();
                 });
     }
 
-    /** Only this agent can propose to commit. Before it has, it may abort without asking the coordinator. */
+    /** Only this agent can propose to commit. Until it has, it may abort without consulting the coordinator. */
     private void abort(long id, int prepared) {
         for (int shard : shards.subList(0, prepared)) {
             var _ = calls.submit(shard, new ShardCommand.Finish(id, false), RequestTerms.within(FINISH_TIME));

@@ -1,4 +1,4 @@
-/** The side of the agent that is asked: it finds leaders, repeats requests until their deadline, and joins shards. */
+/** The client side of the ledger: routing, batching, retries and two-phase commit. */
 @NullMarked
 package io.murmur.ledger.request;
 

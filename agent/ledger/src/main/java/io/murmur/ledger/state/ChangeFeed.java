@@ -48,7 +48,7 @@ public final class ChangeFeed {
         }
     }
 
-    /** Stands for changes that are not listed, so that no earlier cursor can go on. */
+    /** Records a gap in the feed, which invalidates all earlier cursors. */
     void skip() {
         forget(position);
         forgotten = ++position;

@@ -3,10 +3,10 @@ package io.murmur.ledger.state;
 import java.util.List;
 
 /**
- * The commands that one agent sends to a shard together. A sender has one parcel under way, and repeats it unchanged.
+ * The commands that one agent sends to a shard together. A sender has one batch in flight, and retries it unchanged.
  *
  * @param sender chosen at random at each start
- * @param sequence higher than that of the sender's earlier parcels
+ * @param sequence higher than that of the sender's earlier batches
  */
 public record CommandBatch(long sender, long sequence, List<ShardCommand> commands, List<String> traces) {
 

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The Merkle trie over the keys of a shard, of the same kind as that of the gossiped state. It follows the shard at a
- * distance, so that no write waits for a hash. One thread at a time may use it.
+ * The Merkle trie over a shard's keys, of the same kind as that of the gossiped state. It is updated asynchronously, so
+ * that no write waits for a hash. Not thread-safe.
  */
 public final class KeyTree {
 
@@ -40,7 +40,7 @@ public final class KeyTree {
         this.shards = shards;
     }
 
-    /** Returns whether a proof holds under the root that it names. The caller must know that root to be true. */
+    /** Returns whether a proof is valid under its own root. The caller must verify that root separately. */
     public static boolean verifies(LedgerProof proof) {
         LedgerRoot root = proof.root();
         LedgerValue value = proof.value();
@@ -52,7 +52,7 @@ public final class KeyTree {
             return false;
         }
         Hasher hasher = new Hasher();
-        return switch (path.verify(root.hash(), place(value.key(), hasher), hasher)) {
+        return switch (path.verify(root.hash(), keyHash(value.key(), hasher), hasher)) {
             case Proof.Verdict.Present(Hash content) -> content.equals(content(value, hasher));
             case Proof.Verdict.Absent _ -> root.write() == 0 && value.equals(ShardRows.missing(value.key()));
             case Proof.Verdict.Invalid _ -> false;
@@ -67,11 +67,11 @@ public final class KeyTree {
             if (!StepRules.isKey(row.key()) || !seen.add(row.key())) {
                 continue;
             }
-            Hash place = place(row.key(), hasher);
+            Hash keyHash = keyHash(row.key(), hasher);
             if (row.exists()) {
-                puts.add(leaf(place, row));
+                puts.add(leaf(keyHash, row));
             } else {
-                removes.add(place);
+                removes.add(keyHash);
             }
         }
         trie = (delta.whole() ? Trie.<Hashed>empty() : trie).update(puts, removes);
@@ -87,15 +87,15 @@ public final class KeyTree {
     }
 
     public LedgerProof prove(String key) {
-        Hash place = place(key, hasher);
-        Proof proof = trie.prove(place, position, hasher);
+        Hash keyHash = keyHash(key, hasher);
+        Proof proof = trie.prove(keyHash, position, hasher);
         byte[] path = new byte[proof.encodedLength()];
         proof.encode(path, 0);
-        Hashed leaf = trie.get(place);
+        Hashed leaf = trie.get(keyHash);
         return new LedgerProof(root(), leaf == null ? ShardRows.missing(key) : leaf.value(), Bytes.of(path));
     }
 
-    /** Proves a past write under a root of its own, which says nothing about other keys. */
+    /** Proves a past write under a root of its own, which proves nothing about other keys. */
     public LedgerProof prove(ChangeFeed.Numbered write) {
         KeyTree alone = new KeyTree(ledger, shard, shards);
         alone.advance(new Delta(true, List.of(write.value()), write.position()));
@@ -110,16 +110,16 @@ public final class KeyTree {
         return new LedgerProof(root, proof.value(), proof.path());
     }
 
-    private Hashed leaf(Hash place, LedgerValue row) {
-        Hashed known = trie.get(place);
+    private Hashed leaf(Hash keyHash, LedgerValue row) {
+        Hashed known = trie.get(keyHash);
         if (known != null && known.value().version() == row.version()) {
             return known;
         }
         Hash content = content(row, hasher);
-        return new Hashed(place, content, hasher.leaf(place, content), row);
+        return new Hashed(keyHash, content, hasher.leaf(keyHash, content), row);
     }
 
-    private static Hash place(String key, Hasher hasher) {
+    private static Hash keyHash(String key, Hasher hasher) {
         byte[] bytes = key.getBytes(UTF_8);
         return hasher.key(bytes, 0, bytes.length);
     }

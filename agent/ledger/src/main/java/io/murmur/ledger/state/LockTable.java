@@ -12,18 +12,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Locks and semaphores. Each is a queue of tickets, and the first tickets may take the permits.
+ * Locks and semaphores. Each is a queue of tickets, and the first tickets may acquire the permits.
  *
- * <p>A permit is only given in answer to a request. So a waiter that has given up never holds a lock unawares.
+ * <p>A permit is granted only in response to a request, so a waiter that has given up never holds a lock unknowingly.
  */
 final class LockTable {
 
-    /** A waiter that has not asked for this long loses its place. */
+    /** A waiter that has not retried for this long is dropped from the queue. */
     static final long PLACE_MILLIS = 3000;
 
     private static final int TICKETS_MAX = 50_000;
 
-    /** A session's place in a lock. Its token is 0 while it waits. */
+    /** A session's entry in a lock's queue. Its token is 0 while it waits. */
     record Ticket(String name, int permits, LedgerLock.Holder holder, long askedMillis) {
         boolean holds() {
             return holder.token() != 0;
@@ -39,33 +39,33 @@ final class LockTable {
         this.feed = feed;
     }
 
-    void acquire(ShardCommand.Acquire wish, String owner, long freshToken, long nowMillis) {
-        for (Ticket ticket : queue(wish.name())) {
+    void acquire(ShardCommand.Acquire request, String owner, long freshToken, long nowMillis) {
+        for (Ticket ticket : queue(request.name())) {
             if (!ticket.holds() && nowMillis - ticket.askedMillis() > PLACE_MILLIS) {
-                release(wish.name(), ticket.holder().session());
+                release(request.name(), ticket.holder().session());
             }
         }
-        List<Ticket> queue = queue(wish.name());
-        int permits = queue.isEmpty() ? wish.permits() : queue.getFirst().permits();
-        StepRules.require(permits == wish.permits(), wish.name() + " is in use with " + permits + " permits");
-        int place = (int) queue.stream()
-                .takeWhile(ticket -> ticket.holder().session() != wish.session())
+        List<Ticket> queue = queue(request.name());
+        int permits = queue.isEmpty() ? request.permits() : queue.getFirst().permits();
+        StepRules.require(permits == request.permits(), request.name() + " is in use with " + permits + " permits");
+        int position = (int) queue.stream()
+                .takeWhile(ticket -> ticket.holder().session() != request.session())
                 .count();
-        if (place == queue.size() && tickets >= TICKETS_MAX) {
+        if (position == queue.size() && tickets >= TICKETS_MAX) {
             throw new LedgerException(LedgerException.Reason.FULL, TICKETS_MAX + " permits are held or awaited");
         }
-        long token = place < queue.size() ? queue.get(place).holder().token() : 0;
-        if (token == 0 && place < permits) {
+        long token = position < queue.size() ? queue.get(position).holder().token() : 0;
+        if (token == 0 && position < permits) {
             token = freshToken;
         }
-        if (token != 0 || wish.queue()) {
+        if (token != 0 || request.queue()) {
             put(new Ticket(
-                    wish.name(),
+                    request.name(),
                     permits,
-                    new LedgerLock.Holder(wish.session(), owner, token, wish.value()),
+                    new LedgerLock.Holder(request.session(), owner, token, request.value()),
                     nowMillis));
         } else {
-            release(wish.name(), wish.session());
+            release(request.name(), request.session());
         }
     }
 

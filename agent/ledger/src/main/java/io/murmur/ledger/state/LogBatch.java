@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param id lets the leader recognise its own batch
  * @param term the term in which the leader read its clock
- * @param stampMillis the leader's monotonic clock; only differences within a term have a meaning
+ * @param stampMillis the leader's monotonic clock; only differences within a term are meaningful
  */
 public record LogBatch(long id, long term, long stampMillis, List<CommandBatch> parcels) {
     public static final RecordFormat<LogBatch> FORMAT = new RecordFormat<>(LogBatch.class);

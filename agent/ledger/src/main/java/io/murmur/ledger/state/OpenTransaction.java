@@ -4,11 +4,11 @@ import io.murmur.ledger.api.LedgerValue;
 import java.util.List;
 
 /**
- * A transaction over several shards, as one of them remembers it.
+ * One shard's record of a cross-shard transaction.
  *
- * @param shards all its shards in ascending order; the first one coordinates
- * @param committed true only at the coordinator, from its decision until all participants know it
- * @param subjects the keys, locks and partitions that it has reserved here
+ * @param shards all its shards in ascending order; the first is the coordinator
+ * @param committed true only at the coordinator, from its decision until all participants have applied it
+ * @param subjects the keys, locks and partitions that it has reserved in this shard
  */
 public record OpenTransaction(
         long id,

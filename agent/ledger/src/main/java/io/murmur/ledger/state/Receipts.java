@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 
-/** The answers to each sender's last parcel, so that a repeated parcel is answered and not applied (Ongaro, 6.3). */
+/** Caches the results of each sender's last batch, so that a retry is not applied again (Ongaro's thesis, 6.3). */
 final class Receipts {
 
     /** Ten times the longest deadline. */
@@ -21,7 +21,7 @@ final class Receipts {
 
     private final LinkedHashMap<Long, Receipt> oldestFirst = new LinkedHashMap<>();
 
-    List<ShardAnswer> once(CommandBatch parcel, long nowMillis, Function<CommandBatch, List<ShardAnswer>> apply) {
+    List<ShardAnswer> once(CommandBatch batch, long nowMillis, Function<CommandBatch, List<ShardAnswer>> apply) {
         while (!oldestFirst.isEmpty()
                 && nowMillis
                                 - requireNonNull(oldestFirst.firstEntry())
@@ -30,24 +30,24 @@ final class Receipts {
                         > KEPT_MILLIS) {
             oldestFirst.pollFirstEntry();
         }
-        Receipt last = oldestFirst.get(parcel.sender());
-        if (last != null && last.sequence() == parcel.sequence()) {
+        Receipt last = oldestFirst.get(batch.sender());
+        if (last != null && last.sequence() == batch.sequence()) {
             return last.answers();
         }
-        if (last == null ? oldestFirst.size() >= SENDERS_MAX : last.sequence() > parcel.sequence()) {
-            // Without a receipt, a copy of the parcel may yet be applied. Only this answer is true of that.
+        if (last == null ? oldestFirst.size() >= SENDERS_MAX : last.sequence() > batch.sequence()) {
+            // Without a receipt, a duplicate of the batch may still be applied, so the outcome is unknown.
             return Collections.nCopies(
-                    parcel.commands().size(),
+                    batch.commands().size(),
                     new ShardAnswer.Failed(
                             LedgerException.Reason.OUTCOME_UNKNOWN,
                             "the request is outdated, or too many agents use the shard"));
         }
-        List<ShardAnswer> answers = apply.apply(parcel);
-        put(new Receipt(parcel.sender(), parcel.sequence(), nowMillis, answers));
+        List<ShardAnswer> answers = apply.apply(batch);
+        put(new Receipt(batch.sender(), batch.sequence(), nowMillis, answers));
         return answers;
     }
 
-    /** Drops the answers with values up to a time. A retry of such a command is still not applied again. */
+    /** Drops the results that contain values, up to a time. A retry of such a command is still not applied again. */
     void forgetValues(long throughMillis) {
         oldestFirst.replaceAll((sender, receipt) -> receipt.atMillis() > throughMillis
                 ? receipt

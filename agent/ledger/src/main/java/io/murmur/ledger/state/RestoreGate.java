@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A shard's side of a restore. The shard serves no keys meanwhile, so that no client sees a part of a backup. */
+/** A shard's side of a restore. The shard serves no keys meanwhile, so that no client sees a partial restore. */
 final class RestoreGate {
     private final ShardRows rows;
     private final TransactionTable transactions;
@@ -22,7 +22,7 @@ final class RestoreGate {
         this.bytesMax = bytesMax;
     }
 
-    /** Takes a step. Returns false if the shard is in use, and the restore may not replace its content. */
+    /** Applies a step. Returns false if the shard is in use and the restore may not replace its content. */
     boolean apply(long id, RestoreStep step, boolean hasSessions) {
         switch (step) {
             case RestoreStep.Close(boolean replace) -> {
@@ -51,9 +51,9 @@ final class RestoreGate {
 
     private void load(List<LedgerValue> loaded, long version) {
         StepRules.require(version != 0, "this restore has not begun");
-        long room = bytesMax - rows.bytes();
+        long available = bytesMax - rows.bytes();
         // The weight bounds the growth, and needs no lookup.
-        if (ShardRows.weight(loaded) > room && rows.growth(loaded) > room) {
+        if (ShardRows.weight(loaded) > available && rows.growth(loaded) > available) {
             throw new LedgerException(LedgerException.Reason.FULL, "a shard may hold " + bytesMax + " bytes");
         }
         loaded.forEach(row -> rows.write(new LedgerValue(row.key(), row.value(), version)));

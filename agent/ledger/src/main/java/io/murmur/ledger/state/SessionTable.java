@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The open sessions, and when they end by the shard's clock. */
+/** The open sessions, and their expiry times by the shard's clock. */
 final class SessionTable {
 
     record Timed(LedgerSession session, long endMillis) {}
 
     private final Map<Long, Timed> byId = new TreeMap<>();
-    private final TreeSet<Timed> byEnd = new TreeSet<>(Comparator.comparingLong(Timed::endMillis)
+    private final TreeSet<Timed> byExpiry = new TreeSet<>(Comparator.comparingLong(Timed::endMillis)
             .thenComparingLong(timed -> timed.session().id()));
     private final LockTable locks;
 
@@ -48,24 +48,24 @@ final class SessionTable {
     boolean close(long id) {
         Timed timed = byId.remove(id);
         if (timed != null) {
-            byEnd.remove(timed);
+            byExpiry.remove(timed);
             locks.releaseAll(id);
         }
         return timed != null;
     }
 
     void expire(long nowMillis) {
-        while (!byEnd.isEmpty() && byEnd.first().endMillis() < nowMillis) {
-            close(byEnd.first().session().id());
+        while (!byExpiry.isEmpty() && byExpiry.first().endMillis() < nowMillis) {
+            close(byExpiry.first().session().id());
         }
     }
 
     void put(Timed timed) {
         Timed old = byId.put(timed.session().id(), timed);
         if (old != null) {
-            byEnd.remove(old);
+            byExpiry.remove(old);
         }
-        byEnd.add(timed);
+        byExpiry.add(timed);
     }
 
     int size() {

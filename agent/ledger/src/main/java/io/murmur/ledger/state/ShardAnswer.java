@@ -8,10 +8,10 @@ import io.murmur.ledger.api.LedgerSession;
 import io.murmur.ledger.api.LedgerValue;
 import java.util.List;
 
-/** What a shard says to a command. New cases go last. */
+/** The result of a shard command. New cases go last. */
 public sealed interface ShardAnswer {
 
-    /** The command had no effect, and may succeed soon. */
+    /** The command had no effect, and should be retried shortly. */
     record Again() implements ShardAnswer {}
 
     record Failed(LedgerException.Reason reason, String message) implements ShardAnswer {}
@@ -28,7 +28,7 @@ public sealed interface ShardAnswer {
 
     record Locked(LedgerLock lock, long position) implements ShardAnswer {}
 
-    /** Returns about the length of the encoding. */
+    /** Returns the approximate encoded size. */
     default long weight() {
         return switch (this) {
             case Again _, Failed _, Flag _, Marked _ -> 16;

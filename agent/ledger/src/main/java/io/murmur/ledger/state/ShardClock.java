@@ -1,8 +1,8 @@
 package io.murmur.ledger.state;
 
 /**
- * The time of a shard: the sum of what its leaders measured between their batches. It never runs faster than real
- * time, and it stands still without a leader. So neither an outage nor a step of a wall clock ends a session early.
+ * A shard's replicated clock: the sum of the intervals that its leaders measured between batches. It never runs faster
+ * than real time, and stops without a leader, so neither an outage nor a wall-clock step expires a session early.
  */
 record ShardClock(long nowMillis, long term, long stampMillis) {
 

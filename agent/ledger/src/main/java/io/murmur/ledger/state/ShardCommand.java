@@ -7,28 +7,28 @@ import io.murmur.protocol.wire.Bytes;
 import java.time.Duration;
 import java.util.List;
 
-/** What a shard is asked through its log. New cases go last. */
+/** A command in a shard's log. New cases go last. */
 public sealed interface ShardCommand {
 
-    /** A whole transaction within this shard. */
+    /** A single-shard transaction. */
     record Run(List<LedgerStep> steps) implements ShardCommand {}
 
-    /** This shard's part of a transaction over {@code shards}. The first of them coordinates. */
+    /** Prepares this shard's part of a transaction over {@code shards}. The first of them is the coordinator. */
     record Prepare(long transaction, List<Integer> shards, List<LedgerStep> steps) implements ShardCommand {}
 
-    /** Proposes an outcome to the coordinator, which answers with the one that holds. */
+    /** Proposes commit or abort to the coordinator, which returns the final decision. */
     record Decide(long transaction, boolean commit) implements ShardCommand {}
 
-    /** Tells a participant the outcome. */
+    /** Commits or aborts at a participant. */
     record Finish(long transaction, boolean commit) implements ShardCommand {}
 
-    /** Tells the coordinator that all participants know the outcome. */
+    /** Lets the coordinator drop its decision, after all participants have applied it. */
     record Forget(long transaction) implements ShardCommand {}
 
-    /** Lists keys, once the transactions that were open at {@code askedMillis} by the shard's clock have ended. */
+    /** Lists keys, once the transactions that were open at {@code askedMillis} by the shard's clock have finished. */
     record Scan(String prefix, String after, int limit, long askedMillis) implements ShardCommand {}
 
-    /** Asks for the position of the last change, and the time. Like any command, it lets the shard's clock advance. */
+    /** Returns the position of the last change, and the time. Like any command, it advances the shard's clock. */
     record Mark() implements ShardCommand {}
 
     record OpenSession(String owner, Duration ttl) implements ShardCommand {}
@@ -39,17 +39,17 @@ public sealed interface ShardCommand {
 
     record ListSessions() implements ShardCommand {}
 
-    /** Takes a permit. If none is free, the session keeps a place in the queue or leaves it. */
+    /** Acquires a permit. If none is free, the session stays in the queue only if {@code queue} is set. */
     record Acquire(String name, long session, int permits, Bytes value, boolean queue) implements ShardCommand {}
 
     record Release(String name, long session) implements ShardCommand {}
 
     record ReadLock(String name) implements ShardCommand {}
 
-    /** A step of a restore. A replica of an older release stops at it, so all members are probed first. */
+    /** A step of a restore. A replica of release 0.2 stops at it, so all members are probed first. */
     record Restore(long id, RestoreStep step) implements ShardCommand {}
 
-    /** Returns whether a lost answer leaves no doubt, because the command changes nothing. */
+    /** Returns whether the command is read-only, so that a lost response leaves no doubt. */
     default boolean onlyReads() {
         return switch (this) {
             case Run run -> run.steps().stream().noneMatch(StepRules::mayWrite);
@@ -58,7 +58,7 @@ public sealed interface ShardCommand {
         };
     }
 
-    /** Returns at least the length of the encoding. */
+    /** Returns an upper bound on the encoded size. */
     default int weight() {
         return switch (this) {
             case Run run -> StepRules.weight(run.steps());

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The rows of a shard at one place in its log. It shares keys and values with the shard, so it costs a reference a row.
+ * A shard's rows at one log index. It shares keys and values with the shard, so it costs one reference per row.
  *
- * @param rows in the order of their keys
- * @param open the transactions over several shards that were open, with their writes to these rows
- * @param counter the last version or fencing token that the shard had given out
+ * @param rows in key order
+ * @param open the cross-shard transactions that were open, with their writes to these rows
+ * @param counter the last version or fencing token that the shard had issued
  */
 public record ShardCut(List<LedgerValue> rows, List<OpenTransaction> open, long counter, long position) {
     private static final Comparator<LedgerValue> BY_KEY = Comparator.comparing(LedgerValue::key);

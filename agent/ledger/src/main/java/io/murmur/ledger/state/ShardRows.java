@@ -10,10 +10,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The committed keys of a shard, and the records of its state machines, in one sorted map. */
+/** A shard's committed keys and state machine records, in one sorted map. */
 final class ShardRows {
 
-    /** About what the heap needs for a row beside its key and value. */
+    /** The approximate heap overhead of a row, excluding its key and value. */
     private static final int ROW_BYTES = 128;
 
     private final NavigableMap<String, LedgerValue> rows = new TreeMap<>();
@@ -52,7 +52,7 @@ final class ShardRows {
         return row.exists() || old != null;
     }
 
-    /** Returns by how many bytes these writes would let the shard grow. */
+    /** Returns how many bytes these writes would add to the shard. */
     long growth(List<LedgerValue> writes) {
         return writes.stream()
                 .mapToLong(row -> stored(row) - stored(get(row.key())))

@@ -1,8 +1,8 @@
 package io.murmur.ledger.state;
 
 /**
- * How much a shard holds after a batch.
+ * The size of a shard after a batch.
  *
- * @param heapBytes an estimate of what a replica needs on its heap
+ * @param heapBytes an estimate of a replica's heap use
  */
 public record ShardSizes(int keys, long bytes, long heapBytes, int sessions, int transactions) {}

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The state of one shard: a function of its log alone, apart from the history that a replica may {@link #forget}. One
- * thread at a time may use it.
+ * The state of one shard: a function of its log alone, apart from the history that a replica may {@link #forget}. Not
+ * thread-safe.
  */
 public final class ShardState {
     public static final String RESTORING =
@@ -36,10 +36,10 @@ public final class ShardState {
     private final RestoreGate gate;
     private ShardClock clock = new ShardClock(0, 0, 0);
 
-    /** The last version, session id or fencing token that was given out. */
+    /** The last version, session id or fencing token issued. */
     private long counter;
 
-    /** Makes the state that a snapshot holds, or the first state if there are no pieces. */
+    /** Restores the state from a snapshot, or creates the initial state if there are no pieces. */
     public ShardState(List<LedgerMachine> machines, long bytesMax, List<SnapshotPiece> snapshot) {
         machines.forEach(machine -> this.machines.put(machine.name(), machine));
         this.bytesMax = bytesMax;
@@ -50,23 +50,23 @@ public final class ShardState {
         snapshot.forEach(this::load);
     }
 
-    /** Applies the next entry of the log, and returns the answers to each of its parcels. */
+    /** Applies the next log entry, and returns the results of each of its command batches. */
     public List<List<ShardAnswer>> apply(LogBatch batch, long term) {
         clock = clock.after(batch, term);
         sessions.expire(clock.nowMillis());
         List<List<ShardAnswer>> answers = new ArrayList<>(batch.parcels().size());
         for (CommandBatch parcel : batch.parcels()) {
-            answers.add(receipts.once(parcel, clock.nowMillis(), this::answerAll));
+            answers.add(receipts.once(parcel, clock.nowMillis(), this::executeAll));
         }
         return answers;
     }
 
-    private List<ShardAnswer> answerAll(CommandBatch parcel) {
+    private List<ShardAnswer> executeAll(CommandBatch parcel) {
         List<ShardAnswer> answers = new ArrayList<>(parcel.commands().size());
         long weight = 0;
         for (ShardCommand command : parcel.commands()) {
             try {
-                answers.add(weight < LedgerLimits.TRANSACTION_BYTES_MAX ? answer(command) : AGAIN);
+                answers.add(weight < LedgerLimits.TRANSACTION_BYTES_MAX ? execute(command) : AGAIN);
             } catch (LedgerException e) {
                 answers.add(new ShardAnswer.Failed(e.reason(), e.getMessage()));
             }
@@ -75,7 +75,7 @@ public final class ShardState {
         return answers;
     }
 
-    private ShardAnswer answer(ShardCommand command) {
+    private ShardAnswer execute(ShardCommand command) {
         long now = clock.nowMillis();
         return switch (command) {
             case ShardCommand.Run run -> run(run.steps(), writes -> writes.forEach(this::write));
@@ -118,7 +118,7 @@ public final class ShardState {
         LedgerResult result = draft.run(steps);
         if (result.committed()) {
             List<LedgerValue> writes = draft.writes();
-            requireRoom(writes);
+            requireCapacity(writes);
             counter += writes.isEmpty() ? 0 : 1;
             keep.accept(writes);
         }
@@ -143,17 +143,17 @@ public final class ShardState {
         return waits ? AGAIN : rows.scan(scan, position());
     }
 
-    private ShardAnswer acquire(ShardCommand.Acquire wish) {
-        if (transactions.reserves(StepRules.lockSubject(wish.name()))) {
+    private ShardAnswer acquire(ShardCommand.Acquire request) {
+        if (transactions.reserves(StepRules.lockSubject(request.name()))) {
             return AGAIN;
         }
-        locks.acquire(wish, sessions.get(wish.session()).owner(), ++counter, clock.nowMillis());
-        return new ShardAnswer.Locked(locks.read(wish.name()), position());
+        locks.acquire(request, sessions.get(request.session()).owner(), ++counter, clock.nowMillis());
+        return new ShardAnswer.Locked(locks.read(request.name()), position());
     }
 
-    private void requireRoom(List<LedgerValue> writes) {
-        long room = Math.max(0, bytesMax - rows.bytes() - transactions.bytes());
-        if (ShardRows.weight(writes) > room && rows.growth(writes) > room) {
+    private void requireCapacity(List<LedgerValue> writes) {
+        long available = Math.max(0, bytesMax - rows.bytes() - transactions.bytes());
+        if (ShardRows.weight(writes) > available && rows.growth(writes) > available) {
             throw new LedgerException(
                     LedgerException.Reason.FULL, "the shard may hold " + bytesMax + " bytes: delete keys");
         }
@@ -188,8 +188,8 @@ public final class ShardState {
     }
 
     /**
-     * Drops the changes up to a position, and the values in the answers up to a time of the shard. No later command has
-     * another effect for that, so each replica may do it on its own.
+     * Drops the changes up to a position, and the values in cached results up to a shard time. This does not alter the
+     * effect of any later command, so each replica may do it independently.
      */
     public void forget(long position, long throughMillis) {
         feed.forget(position);
@@ -222,17 +222,17 @@ public final class ShardState {
         }
     }
 
-    /** Returns the next changes under a prefix. Fails with {@code COMPACTED} if they are no longer kept. */
+    /** Returns the next changes under a prefix. Fails with {@code COMPACTED} if they have been discarded. */
     public ChangeFeed.Stretch changes(String prefix, long after) {
         return feed.read(prefix, after);
     }
 
-    /** Returns a write from among the latest changes. Fails with {@code COMPACTED} if it is not there. */
+    /** Finds a write among the recent changes. Fails with {@code COMPACTED} if it is not there. */
     public ChangeFeed.Numbered written(String key, long version) {
         return feed.find(key, version);
     }
 
-    /** Returns what brings a tree from a position to the present one. */
+    /** Returns the delta that brings a tree from a position up to date. */
     public KeyTree.Delta deltaSince(long position) {
         boolean whole = position < feed.forgotten();
         return new KeyTree.Delta(whole, whole ? rows.all() : feed.since(position), position());
@@ -250,7 +250,7 @@ public final class ShardState {
         return gate.running().isPresent();
     }
 
-    /** Returns how many restores have ended since this state was loaded. */
+    /** Returns how many restores have finished since this state was loaded. */
     public long restores() {
         return gate.finished();
     }
@@ -272,7 +272,7 @@ public final class ShardState {
     }
 
     public ShardSizes sizes() {
-        // The rows are also needed for a snapshot and the trie, and the latest changes also as cached log.
+        // Rows are also needed for a snapshot and the trie, and recent changes are also in the log cache.
         long heapBytes = 4 * rows.bytes() + 2 * feed.bytes();
         return new ShardSizes(keys(), bytes(), heapBytes, sessions.size(), transactions.size());
     }

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.murmur.ledger.api.LedgerStep;
 import io.murmur.protocol.random.SplitMix64;
 
-/** The shard of a key, by jump consistent hashing (Lamping and Veach, 2014). */
+/** Maps keys to shards by jump consistent hashing (Lamping and Veach, 2014). */
 public final class Sharding {
 
-    /** Sessions and locks share a shard, so that the end of a session releases its locks at the same moment. */
+    /** Sessions and locks share a shard, so that closing a session releases its locks atomically. */
     public static final int LOCK_SHARD = 0;
 
     private Sharding() {}
@@ -17,7 +17,7 @@ public final class Sharding {
         return step instanceof LedgerStep.ExpectLock ? LOCK_SHARD : shardOf(step.key(), shards);
     }
 
-    /** Returns the shard of a key, or of a record of a state machine, which is that of its partition. */
+    /** Returns the shard of a key, or of the partition that a state machine record belongs to. */
     public static int shardOfRow(String key, int shards) {
         return shardOf(StepRules.isKey(key) ? key : key.split("\0", -1)[2], shards);
     }

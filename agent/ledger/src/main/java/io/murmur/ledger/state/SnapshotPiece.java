@@ -24,9 +24,9 @@ public sealed interface SnapshotPiece {
     record Changes(List<LedgerValue> changes) implements SnapshotPiece {}
 
     /**
-     * Is there only during a restore.
+     * Present only during a restore.
      *
-     * @param version that of the restored rows; 0 until the shard has been cleared
+     * @param version the version of the restored rows; 0 until the shard has been cleared
      */
     record Restoring(long id, long version) implements SnapshotPiece {}
 }

@@ -9,7 +9,7 @@ import io.murmur.ledger.api.LedgerValue;
 import io.murmur.protocol.wire.Bytes;
 import java.util.List;
 
-/** Which steps are well-formed, and what they touch. The names of locks and partitions begin with NUL, as no key does. */
+/** Validates steps, and names what they access. Lock and partition names start with NUL, which no key contains. */
 public final class StepRules {
     public static final int TRACE_CHARS_MAX = 128;
 
@@ -31,7 +31,7 @@ public final class StepRules {
         checkPrefix(key);
     }
 
-    /** Checks a key or a record of a state machine that comes from a backup. */
+    /** Validates a key or a state machine record from a backup. */
     public static void checkRow(LedgerValue row) {
         require(row.version() > 0, "a row has a version");
         checkValue(row.value());
@@ -39,7 +39,7 @@ public final class StepRules {
         (parts.size() == 4 ? parts.subList(1, 4) : List.of(row.key())).forEach(StepRules::checkKey);
     }
 
-    /** Returns how much of a shard's room a row takes. */
+    /** Returns how many bytes a row counts towards a shard's capacity. */
     public static long room(LedgerValue row) {
         return ShardRows.weight(row);
     }
@@ -92,12 +92,12 @@ public final class StepRules {
         };
     }
 
-    /** Returns the name under which a lock is reserved, and appears in the feed of changes. */
+    /** Returns the name under which a lock is reserved, and appears in the change feed. */
     public static String lockSubject(String name) {
         return "\0l" + name + "\0";
     }
 
-    /** Returns what a prepared transaction reserves for a step. The records of a partition begin with it. */
+    /** Returns what a prepared transaction reserves for a step. For a partition, this is the prefix of its records. */
     static String subject(LedgerStep step) {
         return switch (step) {
             case LedgerStep.Call call -> "\0m" + call.machine() + "\0" + call.key() + "\0";
@@ -110,7 +110,7 @@ public final class StepRules {
         return subject.charAt(0) != 0;
     }
 
-    /** The empty prefix stands for all keys, but for no lock or record. */
+    /** The empty prefix matches all keys, but no lock or record. */
     static boolean matches(String subject, String prefix) {
         return prefix.isEmpty() ? isKey(subject) : subject.startsWith(prefix);
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the steps of a transaction without changing the shard, and collects their writes. */
+/** Evaluates the steps of a transaction without changing the shard, and collects their writes. */
 final class TransactionDraft {
     private static final int REASON_CHARS_MAX = 256;
 
@@ -29,9 +29,9 @@ final class TransactionDraft {
     private final NavigableMap<String, LedgerValue> writes = new TreeMap<>();
     private long writtenBytes;
 
-    /** Ends a transaction whose step does not hold. */
-    private static final class Unmet extends Exception {
-        Unmet(String reason) {
+    /** Aborts a transaction whose step failed. */
+    private static final class StepFailure extends Exception {
+        StepFailure(String reason) {
             super(reason.substring(0, Math.min(reason.length(), REASON_CHARS_MAX)), null, false, false);
         }
     }
@@ -47,11 +47,11 @@ final class TransactionDraft {
         List<LedgerValue> values = new ArrayList<>(steps.size());
         for (LedgerStep step : steps) {
             try {
-                values.add(take(step));
-            } catch (Unmet unmet) {
+                values.add(evaluate(step));
+            } catch (StepFailure failure) {
                 LedgerValue found = rows.get(StepRules.subject(step));
                 return new LedgerResult(
-                        values.size(), requireNonNull(unmet.getMessage()), List.of(named(step.key(), found)));
+                        values.size(), requireNonNull(failure.getMessage()), List.of(named(step.key(), found)));
             }
         }
         StepRules.checkWeight(ShardRows.weight(values));
@@ -62,15 +62,15 @@ final class TransactionDraft {
         return List.copyOf(writes.values());
     }
 
-    private LedgerValue take(LedgerStep step) throws Unmet {
+    private LedgerValue evaluate(LedgerStep step) throws StepFailure {
         String key = step.key();
         return switch (step) {
             case LedgerStep.Get _ -> read(key);
-            case LedgerStep.Put put -> bare(write(new LedgerValue(key, put.value(), version)));
+            case LedgerStep.Put put -> withoutValue(write(new LedgerValue(key, put.value(), version)));
             case LedgerStep.Delete _ -> {
                 LedgerValue old = read(key);
                 write(ShardRows.missing(key));
-                yield bare(old);
+                yield withoutValue(old);
             }
             case LedgerStep.Add add -> add(read(key), add.amount());
             case LedgerStep.ExpectVersion expect ->
@@ -89,38 +89,38 @@ final class TransactionDraft {
         };
     }
 
-    private static LedgerValue expect(boolean holds, LedgerValue found, String otherwise) throws Unmet {
+    private static LedgerValue expect(boolean holds, LedgerValue found, String otherwise) throws StepFailure {
         if (!holds) {
-            throw new Unmet(otherwise);
+            throw new StepFailure(otherwise);
         }
-        return bare(found);
+        return withoutValue(found);
     }
 
-    private LedgerValue add(LedgerValue counter, long amount) throws Unmet {
+    private LedgerValue add(LedgerValue counter, long amount) throws StepFailure {
         try {
             long old =
                     counter.exists() ? Long.parseLong(new String(counter.value().toArray(), UTF_8)) : 0;
             byte[] sum = Long.toString(Math.addExact(old, amount)).getBytes(UTF_8);
             return write(new LedgerValue(counter.key(), Bytes.of(sum), version));
         } catch (NumberFormatException | ArithmeticException _) {
-            throw new Unmet("the value or the sum is no whole number of 64 bits");
+            throw new StepFailure("the value or the sum is no whole number of 64 bits");
         }
     }
 
-    private Bytes call(LedgerStep.Call call) throws Unmet {
+    private Bytes call(LedgerStep.Call call) throws StepFailure {
         LedgerMachine machine = machines.get(call.machine());
         if (machine == null) {
-            // A refusal would let this replica differ from those that have the machine. So the replica stops.
+            // Stop the replica: rejecting the call would make it diverge from the replicas that have the machine.
             throw new IllegalStateException(
                     "the log needs the state machine " + call.machine() + ", which this agent lacks");
         }
         try {
             return requireNonNull(machine.apply(call.command(), new Partition(StepRules.subject(call))));
         } catch (IllegalArgumentException | LedgerException e) {
-            throw new Unmet(String.valueOf(e.getMessage()));
+            throw new StepFailure(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             // The JVM's own messages depend on what it has compiled so far.
-            throw new Unmet("the state machine threw " + e.getClass().getName());
+            throw new StepFailure("the state machine threw " + e.getClass().getName());
         }
     }
 
@@ -142,7 +142,7 @@ final class TransactionDraft {
         return committed == null || (written != null && written.compareTo(committed) < 0) ? written : committed;
     }
 
-    private static LedgerValue bare(LedgerValue row) {
+    private static LedgerValue withoutValue(LedgerValue row) {
         return new LedgerValue(row.key(), Bytes.NONE, row.version());
     }
 

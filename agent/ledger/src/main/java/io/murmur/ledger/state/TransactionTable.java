@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A shard's side of two-phase commit, with presumed abort: a transaction that its coordinator lacks has failed. */
+/** A shard's side of two-phase commit, with presumed abort: a transaction unknown to its coordinator has aborted. */
 final class TransactionTable {
     private static final int OPEN_MAX = 4096;
 
@@ -41,7 +41,7 @@ final class TransactionTable {
         return commit;
     }
 
-    /** Ends a transaction here, and returns whether it was open. */
+    /** Commits or aborts a transaction in this shard, and returns whether it was open. */
     boolean finish(long id, boolean commit) {
         OpenTransaction transaction = open.remove(id);
         if (transaction == null) {
@@ -81,7 +81,7 @@ final class TransactionTable {
         return List.copyOf(open.values());
     }
 
-    /** Returns the room that is promised to prepared writes. */
+    /** Returns the bytes reserved for prepared writes. */
     long bytes() {
         return bytes;
     }

@@ -36,18 +36,18 @@ class BackupFormatTest {
     }
 
     @Test
-    void aBackupWithAnyBitChangedOrAnyOtherLengthIsRefused() {
+    void aBackupWithAnyBitChangedOrAnyOtherLengthIsRejected() {
         for (int bit = 0; bit < 8 * VERSION_ONE.length; bit++) {
             byte[] changed = VERSION_ONE.clone();
             changed[bit / 8] ^= (byte) (1 << (bit % 8));
-            assertRefused(changed);
-            assertRefused(Arrays.copyOf(VERSION_ONE, bit / 8));
+            assertRejected(changed);
+            assertRejected(Arrays.copyOf(VERSION_ONE, bit / 8));
         }
-        assertRefused(Arrays.copyOf(VERSION_ONE, VERSION_ONE.length + 1));
+        assertRejected(Arrays.copyOf(VERSION_ONE, VERSION_ONE.length + 1));
     }
 
     @Test
-    void anAbortedBackupSaysWhy() {
+    void anAbortedBackupReportsTheReason() {
         byte[] aborted = encode(ORIGIN, ROWS, new BackupFrame.Aborted("shard 2 is gone"));
         assertEquals(
                 "the backup was aborted: shard 2 is gone",
@@ -55,7 +55,7 @@ class BackupFormatTest {
                         .getMessage());
     }
 
-    private static void assertRefused(byte[] bytes) {
+    private static void assertRejected(byte[] bytes) {
         assertThrows(
                 BackupReader.DamagedException.class, () -> BackupReader.read(new ByteArrayInputStream(bytes), _ -> {}));
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each test recovers a folder whose two shards end in the middle of one transfer. Shard 0 coordinates it. */
+/** Each test recovers a directory whose two shards stop in the middle of one transfer. Shard 0 is its coordinator. */
 class LedgerRecoveryTest {
     private static final Charter CHARTER = new Charter("0123456789abcdef", 1, 1 << 20, List.of(List.of(), List.of()));
     private static final List<Integer> SHARDS = List.of(0, 1);

@@ -60,7 +60,7 @@ class ExchangeMachineTest {
     }
 
     @Test
-    void theAuditFindsALostOrDoubledOrderAndBearsALostAnswer() {
+    void theAuditFindsALostOrDuplicatedOrderAndToleratesALostResponse() {
         assertEquals(1, faultsIfTheFirstOrderIsApplied(0, true));
         assertEquals(1, faultsIfTheFirstOrderIsApplied(2, true));
         assertEquals(0, faultsIfTheFirstOrderIsApplied(0, false));

@@ -17,7 +17,7 @@ class PeerLinksIT {
     private static final PeerRequest REQUEST = new PeerRequest("a~1", "", 0, new PeerRequest.ShowCharter());
 
     @Test
-    void aConnectionThatFallsSilentInItsHandshakeIsOpenedAnew() throws IOException {
+    void aConnectionThatStallsInItsHandshakeIsReopened() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 PeerLinks links = new PeerLinks(null);
                 Socket first = nextConnection(links, silent);
@@ -36,7 +36,7 @@ class PeerLinksIT {
             try {
                 return server.accept();
             } catch (SocketTimeoutException _) {
-                // Only requests make the links look at a connection.
+                // Connections are checked only when a request is sent.
             }
         }
         throw new AssertionError("no new connection");

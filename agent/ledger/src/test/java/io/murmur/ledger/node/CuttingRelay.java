@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
-/** Passes TCP connections on loopback to a port, and breaks one at the moment when its server answers. */
+/** Forwards loopback TCP connections to a port, and breaks one just as its server responds. */
 final class CuttingRelay implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final AtomicBoolean armed = new AtomicBoolean();
@@ -39,7 +39,7 @@ final class CuttingRelay implements AutoCloseable {
             Thread.startVirtualThread(() -> pass(client, server, () -> false));
             pass(server, client, () -> armed.getAndSet(false));
         } catch (IOException _) {
-            // The client sees its connection end.
+            // The client sees its connection close.
         }
     }
 
@@ -53,7 +53,7 @@ final class CuttingRelay implements AutoCloseable {
                 to.getOutputStream().write(bytes, 0, count);
             }
         } catch (IOException _) {
-            // The other direction has ended the connection.
+            // The other direction has closed the connection.
         }
     }
 

@@ -31,9 +31,9 @@ final class DamageTrial {
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(300);
 
     enum Outcome {
-        /** The replica had lost acknowledged entries, said so, and got them back. */
+        /** The replica lost acknowledged entries, reported it, and recovered them. */
         HEALED_BY_PEERS,
-        /** The replica needed no more than to catch up. */
+        /** The replica only had to catch up. */
         HEALED_LOCALLY,
         /** The agent refused to start, and named its directory. */
         REPORTED
@@ -97,7 +97,7 @@ final class DamageTrial {
         }
     }
 
-    /** If the leader is the one that lags, a new term begins, and with it a new segment. */
+    /** If the leader is the one that lags, a new term starts, and with it a new segment. */
     private void chooseRoles() {
         Collections.shuffle(names, random);
         cluster.await(

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A state machine that does not return stops its shard, but not the agent's account of it. */
+/** A state machine that hangs stalls its shard, but not the agent's status reports. */
 @Timeout(180)
 class HangingMachineIT {
     private record Waiting(String name, CompletableFuture<Bytes> answer) implements LedgerMachine {
@@ -29,7 +29,7 @@ class HangingMachineIT {
     }
 
     @Test
-    void everyReplicaReportsItUntilItReturns(@TempDir Path folder) throws IOException {
+    void everyReplicaReportsAHangingMachineUntilItReturns(@TempDir Path folder) throws IOException {
         CompletableFuture<Bytes> answer = new CompletableFuture<>();
         List<String> names = List.of("a", "b");
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b")) {

@@ -59,7 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LedgerBackupIT {
     private static final int ACCOUNTS = 12;
 
-    /** Keeps each command as the record of its partition, and answers with the one before. */
+    /** Stores each command as the record of its partition, and returns the previous one. */
     private static final class Register implements LedgerMachine {
         @Override
         public String name() {
@@ -118,7 +118,7 @@ class LedgerBackupIT {
     private Path folder = Path.of("");
 
     @Test
-    void everyBackupIsOfOneMomentWhileTransfersAndDependentWritesRun() throws IOException {
+    void everyBackupIsConsistentWhileTransfersAndDependentWritesRun() throws IOException {
         String first = keyIn(2, "first");
         String second = keyIn(0, "second");
         AtomicBoolean running = new AtomicBoolean(true);
@@ -154,7 +154,7 @@ class LedgerBackupIT {
     }
 
     @Test
-    void aLeaderAcknowledgesNothingDuringAHoldAndEndsOneThatIsAbandoned() throws IOException {
+    void aLeaderAcknowledgesNothingDuringAHoldAndReleasesAnAbandonedOne() throws IOException {
         try (LedgerCluster cluster = cluster("old", 1, "a");
                 PeerLinks links = new PeerLinks(new SwarmTls(() -> List.of(LedgerCluster.SECRET)).forClient())) {
             cluster.at("a").put("before", Bytes.NONE).join();
@@ -175,7 +175,7 @@ class LedgerBackupIT {
     }
 
     @Test
-    void aRestoreReplacesALedgerInUseOnlyIfToldToAndRaisesVersionsAndTokens() throws IOException {
+    void aRestoreReplacesALedgerInUseOnlyOnRequestAndRaisesVersionsAndTokens() throws IOException {
         try (LedgerCluster cluster = cluster("old", 3, "a", "b", "c")) {
             Ledger ledger = cluster.at("b");
             ledger.put("kept", text("old")).join();
@@ -202,7 +202,7 @@ class LedgerBackupIT {
     }
 
     @Test
-    void theFolderOfOneSurvivorIsRestoredIntoALedgerWithOtherShards() throws IOException {
+    void theDirectoryOfOneSurvivorIsRestoredIntoALedgerWithOtherShards() throws IOException {
         long lostToken;
         try (LedgerCluster old = cluster("old", 3, "a", "b", "c")) {
             for (int i = 0; i < 30; i++) {
@@ -332,7 +332,7 @@ class LedgerBackupIT {
     }
 
     @Test
-    void aDeletedValueLeavesTheDiskByItself() throws IOException {
+    void aDeletedValueIsErasedFromDiskAutomatically() throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a")) {
             LedgerSettings.Pacing usual = cluster.pacing;
             cluster.pacing = new LedgerSettings.Pacing(
@@ -349,7 +349,7 @@ class LedgerBackupIT {
         }
     }
 
-    /** Puts values into the log, the rows and changes of a snapshot, and the answer that another agent last got. */
+    /** Puts values into the log, the rows and changes of a snapshot, and another agent's last cached result. */
     private static void writeAndDeleteSecrets(LedgerCluster cluster) {
         Ledger ledger = cluster.at("a");
         ledger.put("deleted", text("secret-1")).join();

@@ -41,12 +41,12 @@ import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** Real ledgers on loopback in one process. A map stands for the gossip between them. */
+/** Real ledgers on loopback in one process. A map stands in for the gossip between them. */
 public final class LedgerCluster implements AutoCloseable {
     static final Bytes SECRET = text("the key of the swarm");
     private static final Logger RATIS = Logger.getLogger("org.apache.ratis");
 
-    /** Ports are given out in turn, so that no cluster takes the port of another's stopped agent. */
+    /** Ports are allocated sequentially, so that no cluster takes the port of another's stopped agent. */
     private static final AtomicInteger NEXT_PORT =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(20_000));
 
@@ -78,7 +78,7 @@ public final class LedgerCluster implements AutoCloseable {
         return Bytes.of(text.getBytes(UTF_8));
     }
 
-    /** Returns a port below those that the system gives to connections, so that it stays free during a restart. */
+    /** Returns a port below the ephemeral range, so that it stays free during a restart. */
     public static int freePort() {
         int port = 10_000 + NEXT_PORT.getAndIncrement() % 20_000;
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
@@ -159,7 +159,7 @@ public final class LedgerCluster implements AutoCloseable {
         return requireNonNull(running.get(name)).ledger().status();
     }
 
-    /** Returns the troubles that an agent finds when it asks all replicas. */
+    /** Returns the troubles that an agent finds when it queries all replicas. */
     String inspect(String name) {
         return String.join(
                 "\n",

@@ -41,7 +41,7 @@ class LedgerConnectionsIT {
     }
 
     @Test
-    void theLedgerGoesOnUnderANewKeyAndAnAgentWithTheRemovedOneIsShutOut(@TempDir Path folder) throws IOException {
+    void theLedgerSurvivesKeyRotationAndRejectsAnAgentWithTheRemovedKey(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
             // c accepts the new key from the start and never reconnects, so only the others can shut it out.
             List.of("a", "b", "c").forEach(name -> cluster.secrets.put(name, List.of(text("old"), text("new"))));

@@ -33,13 +33,13 @@ class LedgerDamageIT {
     private final Random random = new Random(1);
 
     @Test
-    void aReplicaThatLostEntriesReportsItAndElectsNobodyUntilItHasHealed(@TempDir Path folder) throws IOException {
+    void aReplicaThatLostEntriesReportsItAndElectsNoStaleLeader(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
             startAll(cluster);
             cluster.stop("c");
             count(cluster.at("a"), 20);
             cluster.stop("a", "b");
-            // Without marks, the folder is that of an older release, and does not say how much is lost.
+            // Without marks, the directory is like one of release 0.2, and does not show how much is lost.
             for (Path mark : Target.MARK.find(folder.resolve("b"))) {
                 Files.delete(mark);
             }
@@ -125,7 +125,7 @@ class LedgerDamageIT {
 
             cluster.start("a");
             cluster.await("it stops", () -> cluster.reports("a", "the replica is stopped: it holds no entries"));
-            assertTrue(cluster.reports("a", "Keep the folder"));
+            assertTrue(cluster.reports("a", "Keep the directory"));
             FramedFiles.publish(folder.resolve("away"), segment);
             assertEquals(text("5"), cluster.at("a").get("n").join().value());
         }

@@ -35,10 +35,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("campaign")
 @Timeout(value = 30, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LedgerFiguresIT {
-    /** For three shards in a second. It is more than is asked, since the books refuse some orders. */
+    /** Per second, for three shards. It exceeds the target rate, because the books reject some orders. */
     private static final int ORDERS_OFFERED = 4500;
 
-    private static final LedgerSettings.Pacing PATIENT =
+    private static final LedgerSettings.Pacing LONG_TIMEOUTS =
             new LedgerSettings.Pacing(Duration.ofSeconds(1), Duration.ofMinutes(1), Duration.ofMinutes(5), 20_000);
 
     @Test
@@ -60,7 +60,7 @@ class LedgerFiguresIT {
     }
 
     private static List<Ledger> startInMemory(LedgerCluster cluster, String[] names) throws IOException {
-        cluster.pacing = PATIENT;
+        cluster.pacing = LONG_TIMEOUTS;
         cluster.durable = false;
         cluster.start(names);
         List<Ledger> ledgers = Stream.of(names).map(cluster::at).toList();
@@ -118,7 +118,7 @@ class LedgerFiguresIT {
     @Test
     void stateTransfer(@TempDir Path folder) throws IOException {
         try (var cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
-            cluster.pacing = PATIENT;
+            cluster.pacing = LONG_TIMEOUTS;
             cluster.start("a", "b", "c");
             byte[] value = new byte[64 << 10];
             new Random(1).nextBytes(value);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -42,6 +43,10 @@ class LedgerFormatTest {
                     List.of(new ShardCommand.Run(List.of(new LedgerStep.Put("k", LedgerCluster.text("v"))))),
                     List.of())));
     private static final byte[] WRITTEN = HexFormat.of().parseHex("020104d80402080a02000202026b027600");
+
+    /** Names are not encoded. This maps each renamed type or component to its name in the fixture. */
+    private static final Map<String, String> FIXTURE_NAMES = Map.of(
+"CommandBatch", "Parcel", "batch", "parcel", "batches", "parcels", "MemberRecord", "AgentCard", "ReplicaAssignment", "ShardSeat", "assignments", "seats");
 
     @Test
     void anEntryOfVersionOneIsReadAndWritten() {
@@ -66,19 +71,23 @@ class LedgerFormatTest {
     }
 
     @Test
-    void aFileWithAnyByteChangedOrMissingIsRefused(@TempDir Path folder) throws IOException {
+    void aFileWithAnyByteChangedOrMissingIsRejected(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("file");
         FramedFiles.write(file, LogBatch.FORMAT, List.of(BATCH));
         assertEquals(List.of(BATCH), FramedFiles.read(file, LogBatch.FORMAT));
-        byte[] whole = Files.readAllBytes(file);
-        for (int i = 0; i < whole.length; i++) {
-            byte[] changed = whole.clone();
+        byte[] intact = Files.readAllBytes(file);
+        for (int i = 0; i < intact.length; i++) {
+            byte[] changed = intact.clone();
             changed[i] ^= 1;
-            for (byte[] damaged : List.of(changed, Arrays.copyOf(whole, i))) {
+            for (byte[] damaged : List.of(changed, Arrays.copyOf(intact, i))) {
                 Files.write(file, damaged);
                 assertThrows(IOException.class, () -> FramedFiles.read(file, LogBatch.FORMAT));
             }
         }
+    }
+
+    private static String fixtureName(String name) {
+        return FIXTURE_NAMES.getOrDefault(name, name);
     }
 
     private static String describe(Type type, Set<String> lines) {
@@ -86,11 +95,11 @@ class LedgerFormatTest {
             return describe(list.getActualTypeArguments()[0], lines) + "[]";
         }
         Class<?> named = (Class<?>) type;
-        String name = named.getName().replaceAll(".*\\.", "").replace('$', '.');
+        String name = fixtureName(named.getName().replaceAll(".*\\.", "").replace('$', '.'));
         if (named.isRecord()) {
             lines.add(name + " has "
                     + Stream.of(named.getRecordComponents())
-                            .map(part -> describe(part.getGenericType(), lines) + " " + part.getName())
+                            .map(part -> describe(part.getGenericType(), lines) + " " + fixtureName(part.getName()))
                             .toList());
         } else if (named.isEnum()) {
             lines.add(name + " is one of " + Arrays.toString(named.getEnumConstants()));

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LedgerMembersIT {
 
     @Test
-    void anAgentWithoutItsDiskNeitherFoundsAgainNorVotesAsItsOldSelf(@TempDir Path folder) throws IOException {
+    void anAgentWithoutItsDiskNeitherFoundsAgainNorVotesUnderItsOldId(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
             cluster.start("a", "b");
             cluster.await("a majority is not enough to found", () -> cluster.reports("a", "waits for the founders c"));
@@ -144,7 +144,7 @@ class LedgerMembersIT {
 
     @Test
     @Tag("campaign")
-    void shardsWithOneReplicaMoveToo(@TempDir Path folder) throws IOException {
+    void shardsWithOneReplicaMoveToNewAgents(@TempDir Path folder) throws IOException {
         try (LedgerCluster cluster = new LedgerCluster(folder, 2, "a")) {
             cluster.start("a");
             TradingFloor.SYMBOLS.forEach(

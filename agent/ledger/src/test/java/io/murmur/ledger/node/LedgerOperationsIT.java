@@ -48,7 +48,7 @@ class LedgerOperationsIT {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         cluster = new LedgerCluster(folder, 3, "a", "b", "c");
-        // The swarm is in the middle of changing its key.
+        // The swarm is in the middle of a key rotation.
         cluster.secrets.put("a", List.of(text("new"), text("old")));
         cluster.secrets.put("b", List.of(text("old"), text("new")));
         cluster.secrets.put("c", List.of(text("old"), text("new")));
@@ -73,7 +73,7 @@ class LedgerOperationsIT {
     }
 
     @Test
-    void pagesOfLongValuesMissNoKey() {
+    void pagesOfLargeValuesMissNoKey() {
         List<String> keys = IntStream.range(10, 30).mapToObj(i -> "page/" + i).toList();
         Bytes value = Bytes.of(new byte[LedgerLimits.VALUE_BYTES_MAX]);
         keys.stream().map(key -> a.put(key, value)).toList().forEach(CompletableFuture::join);
@@ -88,7 +88,7 @@ class LedgerOperationsIT {
     }
 
     @Test
-    void aWatchGoesOnFromItsCursorAtAnotherAgent() {
+    void aWatchResumesFromItsCursorAtAnotherAgent() {
         LedgerWatch watch = a.watch("w/", "").join();
         b.put("unwatched", text("0")).join();
         b.put("w/1", text("1")).join();
@@ -136,12 +136,12 @@ class LedgerOperationsIT {
     }
 
     @Test
-    void aProofHoldsUnderTheRootThatTheLeaderTells() {
+    void aProofIsValidUnderTheRootThatTheLeaderPublishes() {
         a.put("proven", text("true")).join();
         LedgerProof proof = b.prove("proven").join();
         assertEquals(text("true"), proof.value().value());
         assertTrue(KeyTree.verifies(proof));
-        cluster.await("the root is told", () -> cluster.events.contains(new LedgerEvent.Rooted(proof.root())));
+        cluster.await("the root is published", () -> cluster.events.contains(new LedgerEvent.Rooted(proof.root())));
     }
 
     @Test
@@ -166,7 +166,7 @@ class LedgerOperationsIT {
     }
 
     @Test
-    void badRequestsAreRefused() {
+    void invalidRequestsAreRejected() {
         Stream.<CompletableFuture<?>>of(
                         a.get(""),
                         a.get("\0lhidden"),
@@ -184,7 +184,7 @@ class LedgerOperationsIT {
 
     @Test
     void anAgentJoinsOnlyWithAKeyOfTheSwarm() throws IOException {
-        // The first accepts the swarm's certificates, so it is the swarm that refuses.
+        // The first accepts the swarm's certificates, so the rejection comes from the swarm.
         cluster.secrets.put("wrong", List.of(text("another"), text("old"), text("new")));
         cluster.secrets.put("plain", List.of());
         cluster.start("wrong", "plain");

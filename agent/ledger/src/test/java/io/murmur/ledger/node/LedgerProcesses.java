@@ -28,8 +28,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Durable ledgers with the default timing in processes of their own, which can be killed. Files stand for gossip. The
- * test asks through a ledger of its own, which shows no card and so gets no replica.
+ * Durable ledgers with default timing, each in its own process so that it can be killed. Files stand in for gossip. The
+ * test sends requests through its own ledger node, which publishes no member record and so gets no replica.
  */
 final class LedgerProcesses implements AutoCloseable {
     private static final String ASKER = "asker";

@@ -88,7 +88,7 @@ class LedgerStatusIT {
     }
 
     @Test
-    void aFollowerThatAnswersButStaysBehindIsReported(@TempDir Path folder) throws IOException {
+    void aResponsiveButLaggingFollowerIsReported(@TempDir Path folder) throws IOException {
         CompletableFuture<Bytes> gate = new CompletableFuture<>();
         try (LedgerCluster cluster = new LedgerCluster(folder, 1, "a", "b", "c")) {
             cluster.machine = new Gated("gated", CompletableFuture.completedFuture(Bytes.NONE));

@@ -19,7 +19,7 @@ class ShardCensusTest {
     private static final PeerReply CAUGHT_UP = report(A.id(), 2, 30);
     private static final PeerReply SILENT = new PeerReply.Declined("silent");
 
-    /** What an agent of an earlier release says. */
+    /** The reply of an agent of release 0.2. */
     private static final PeerReply OLD = new PeerReply.Elsewhere(A);
 
     private static PeerReply report(String leader, long term, long applied, MemberCommit... heard) {
@@ -41,19 +41,19 @@ class ShardCensusTest {
     }
 
     @Test
-    void aDeposedLeaderThatHasNotNoticedIsNotBelieved() {
+    void aStaleLeaderIsIgnored() {
         assertEquals(
                 "a does not follow the leader b", trouble(CAUGHT_UP, report(B.id(), 3, 31), report(B.id(), 3, 31)));
     }
 
     @Test
-    void aChangeOfMembersIsATrouble() {
+    void aMembershipChangeIsATrouble() {
         var moving = new ReplicaReport(A.id(), 2, List.of(A, B, C), false, 30, 30, List.of());
         assertEquals("a replica is moving", trouble(new PeerReply.Inspected(moving), CAUGHT_UP, CAUGHT_UP));
     }
 
     @Test
-    void aLostMajorityNamesTheSurvivorAndAsksToKeepItsData() {
+    void aLostMajorityNamesTheSurvivorAndAdvisesKeepingItsData() {
         String message = trouble(SILENT, SILENT, report("", 2, 30));
         assertTrue(message.contains("only at c") && message.contains("keep every data directory"), message);
     }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each test begins with a folder as a release without marks leaves it: entries 0 to 5 in two segments. */
+/** Each test starts with a directory as release 0.2 leaves it, without marks: entries 0 to 5 in two segments. */
 class CrashRepairTest {
     private static final ShardSeat SEAT = new ShardSeat(0, 0, 0);
     private static final List<Long> ALL = List.of(0L, 1L, 2L, 3L, 4L, 5L);
@@ -43,7 +43,7 @@ class CrashRepairTest {
     private Path open = Path.of("");
 
     @BeforeEach
-    void writeFolder(@TempDir Path temporary) throws IOException {
+    void writeDirectory(@TempDir Path temporary) throws IOException {
         LedgerCluster.quieten();
         directory = temporary;
         folder = directory.resolve("shards/group");
@@ -104,7 +104,7 @@ class CrashRepairTest {
     }
 
     @Test
-    void aFolderWithoutAMarkOpensWholeAndGetsOne() throws IOException {
+    void aDirectoryWithoutAMarkOpensIntactAndGetsOne() throws IOException {
         var mark = new ReplicaMark(2, "b~2", 2, 5, Bytes.of(entry(3).toByteArray()));
         assertEquals(new CrashRepair.Result(mark, List.of(), Optional.empty()), repair(true));
         assertEquals(Optional.of(mark), new MarkFiles(folder, "a~1", SEAT).read(_ -> {}));
@@ -124,7 +124,7 @@ class CrashRepairTest {
     }
 
     @Test
-    void noFlippedBitBeforeTheLastEntryLooksLikeATornWrite() throws IOException {
+    void noFlippedBitBeforeTheLastEntryIsMistakenForATornWrite() throws IOException {
         byte[] whole = Arrays.copyOf(Files.readAllBytes(open), 4096);
         int lastEntry = (int) Files.size(open) - (entry(5).getSerializedSize() + 5);
         for (int bit = 0; bit < 8 * lastEntry; bit++) {
@@ -185,7 +185,7 @@ class CrashRepairTest {
     }
 
     @Test
-    void theOuterMarkOutlivesTheWholeFolder() throws IOException {
+    void theOuterMarkSurvivesTheLossOfTheDirectory() throws IOException {
         ReplicaMark mark = repair(false).mark();
         ReplicaDamage.DELETION.apply(directory, ReplicaDamage.Target.SHARD_CONTENT, new Random(0));
         assertEquals(5, RaftHost.acknowledgedIndex(folder));

@@ -15,7 +15,7 @@ class PeerSurveyTest {
 
     private final PeerSurvey survey = new PeerSurvey();
 
-    /** One member has a short log and always answers. The other has a long one. */
+    /** One member has a short log and always responds. The other has a long one. */
     private void rounds(int count, boolean bothAnswer) {
         for (int i = 0; i < count; i++) {
             survey.record(Map.of(
@@ -27,7 +27,7 @@ class PeerSurveyTest {
     }
 
     @Test
-    void nobodyIsSupportedUntilEachMemberHasAnsweredOrIsUnreachable() {
+    void noCandidateIsSupportedUntilEachMemberHasRespondedOrIsUnreachable() {
         rounds(2, false);
         assertFalse(survey.permits(SHORT));
         rounds(1, false);

@@ -48,20 +48,20 @@ class RaftGateTest {
     }
 
     @Test
-    void aMemberVotesOnlyAfterItHasAskedItsPeers() {
+    void aMemberVotesOnlyAfterItHasSurveyedItsPeers() {
         assertTrue(appends("a~new", 5));
         assertFalse(votes("a~new", 5, 100));
     }
 
     @Test
-    void aMemberDoesNotAnswerForItsOldSelf() {
+    void aMemberRejectsMessagesForItsOldId() {
         guard.survey().finish();
         assertTrue(appends("a~new", 5) && votes("a~new", 5, 100));
         assertFalse(appends("a~old", 5) || votes("a~old", 5, 100));
     }
 
     @Test
-    void aMemberIgnoresWhatIsOlderThanItsSeat() {
+    void aMemberIgnoresWhatPredatesItsAssignment() {
         guard.survey().finish();
         assertFalse(appends("a~new", 4) || votes("a~new", 4, 200) || votes("a~new", 5, 99));
     }

@@ -25,7 +25,7 @@ class RaftHostIT {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     @Test
-    void aProbeTellsAWorkingConnectionFromABrokenOne(@TempDir Path folder) throws IOException {
+    void aProbeDistinguishesAWorkingConnectionFromABrokenOne(@TempDir Path folder) throws IOException {
         int first = LedgerCluster.freePort();
         int second = LedgerCluster.freePort();
         try (RaftHost host = listen(folder, first)) {

@@ -38,7 +38,7 @@ class ShardLaneTest {
     }
 
     @Test
-    void aCommandIsAppliedOnceThoughAnswersAreLostAndLeadersChange() {
+    void aCommandIsAppliedOnceThoughResponsesAreLostAndLeadersChange() {
         SteppedShard shard = new SteppedShard(1000);
         AtomicInteger attempts = new AtomicInteger();
         Network network = new Network(parcel -> {
@@ -76,7 +76,7 @@ class ShardLaneTest {
     }
 
     @Test
-    void aRefusalDuringARestoreIsDelayed() {
+    void aRejectionDuringARestoreIsDelayed() {
         SteppedShard shard = new SteppedShard(1000);
         ShardLane lane = new ShardLane(
                 0,

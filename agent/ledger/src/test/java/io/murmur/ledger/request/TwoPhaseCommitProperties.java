@@ -29,11 +29,11 @@ class TwoPhaseCommitProperties {
     private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f");
 
     @Property(tries = 100)
-    void aTransactionIsAppliedWhollyOrNotAtAllAndItsAnswerIsTrue(@ForAll long seed) {
+    void aTransactionIsAtomicAndItsReportedOutcomeIsCorrect(@ForAll long seed) {
         Shards world = new Shards(new Random(seed));
         List<CompletableFuture<LedgerResult>> writes = new ArrayList<>();
         List<CompletableFuture<LedgerResult>> reads = new ArrayList<>();
-        // Each transaction adds a digit of its own to every key, in base 4, so that a double would show.
+        // Each transaction adds its own base-4 digit to every key, so that a duplicate would show.
         for (int i = 0; i < 12; i++) {
             long digit = 1L << (2 * i);
             writes.add(world.start(key -> new LedgerStep.Add(key, digit)));

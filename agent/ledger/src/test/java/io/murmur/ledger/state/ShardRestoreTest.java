@@ -39,7 +39,7 @@ class ShardRestoreTest {
     }
 
     @Test
-    void anUnfinishedRestoreKeepsTheShardClosedAlsoAfterARestart() {
+    void anUnfinishedRestoreKeepsTheShardClosedAcrossARestart() {
         step(1, new RestoreStep.Close(false));
         step(1, new RestoreStep.Clear(1000));
         step(1, new RestoreStep.Load(List.of(new LedgerValue("a", SECRET, 3))));
@@ -51,7 +51,7 @@ class ShardRestoreTest {
     }
 
     @Test
-    void aLaterRestoreTakesThePlaceOfAnUnfinishedOne() {
+    void aLaterRestoreSupersedesAnUnfinishedOne() {
         prepare(7, new LedgerStep.Put("open", SECRET));
         step(1, new RestoreStep.Close(true));
         step(2, new RestoreStep.Close(true));

@@ -22,7 +22,7 @@ import net.jqwik.api.Property;
 class ShardStateProperties {
 
     @Property(tries = 20)
-    void neitherSnapshotsNorRepeatedParcelsChangeAnyAnswer(@ForAll long seed) {
+    void neitherSnapshotsNorRetriedBatchesChangeAnyResult(@ForAll long seed) {
         Random random = new Random(seed);
         ShardState plain = new ShardState(List.of(), 600, List.of());
         ShardState shaken = new ShardState(List.of(), 600, List.of());
@@ -126,7 +126,7 @@ class ShardStateProperties {
     }
 
     @Property(tries = 200)
-    void oneMoreShardOnlyTakesKeysForItself(@ForAll long key) {
+    void addingAShardMovesKeysOnlyToThatShard(@ForAll long key) {
         for (int shards = 1; shards < 10; shards++) {
             int after = Sharding.shardOf("k" + key, shards + 1);
             assertTrue(after == shards || after == Sharding.shardOf("k" + key, shards));

@@ -22,7 +22,7 @@ class ShardStateTest {
     }
 
     @Test
-    void aSessionOutlivesAPauseAndANewLeaderButNotItsTime() {
+    void aSessionSurvivesAPauseAndALeaderChangeUntilItExpires() {
         shard.open(2);
         shard.pass(60_000);
         shard.term++;
@@ -34,7 +34,7 @@ class ShardStateTest {
     }
 
     @Test
-    void waitersAreServedInOrderUnlessTheyStopAsking() {
+    void waitersAreServedInOrderUnlessTheyStopRetrying() {
         long holder = shard.open(60);
         long early = shard.open(60);
         long late = shard.open(60);
@@ -49,7 +49,7 @@ class ShardStateTest {
     }
 
     @Test
-    void aFullShardRefusesToGrowAndCountsPreparedWrites() {
+    void aFullShardRejectsGrowthAndCountsPreparedWrites() {
         shard.run(put("a", 300));
         shard.apply(new ShardCommand.Prepare(1, List.of(0, 1), List.of(put("b", 300))));
         ShardAnswer answer = shard.apply(new ShardCommand.Run(List.of(put("c", 300))));
@@ -69,7 +69,7 @@ class ShardStateTest {
     }
 
     @Test
-    void aReaderThatIsTooFarBehindIsToldAndATreeIsMadeAnew() {
+    void aReaderThatIsTooFarBehindFailsAndATreeIsRebuilt() {
         SteppedShard large = new SteppedShard(1 << 20);
         KeyTree tree = new KeyTree("l", 0, 1);
         large.run(put("gone", 1));
@@ -85,7 +85,7 @@ class ShardStateTest {
     }
 
     @Test
-    void aReplicaWithoutAMachineStopsRatherThanDiffers() {
+    void aReplicaWithoutAMachineStopsRatherThanDiverges() {
         assertThrows(IllegalStateException.class, () -> shard.run(new LedgerStep.Call("absent", "p", Bytes.NONE)));
     }
 }

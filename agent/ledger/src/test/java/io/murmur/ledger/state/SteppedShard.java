@@ -9,7 +9,7 @@ import io.murmur.protocol.wire.Bytes;
 import java.time.Duration;
 import java.util.List;
 
-/** A shard whose log and time are in the hands of a test. */
+/** A shard whose log and clock a test controls. */
 public final class SteppedShard {
     public final ShardState state;
     long term = 1;
