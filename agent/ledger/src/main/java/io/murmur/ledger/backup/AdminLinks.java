@@ -7,7 +7,7 @@ import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
-import io.murmur.ledger.request.RequestTerms;
+import io.murmur.ledger.request.RequestContext;
 import io.murmur.ledger.request.ShardCalls;
 import io.murmur.ledger.request.ShardRoutes;
 import io.murmur.ledger.state.ShardAnswer;
@@ -33,7 +33,7 @@ public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, 
     /** The agents of the ledger. */
     public interface Agents {
         /** Sends a request and waits for the response. Any failure is returned as {@code Declined}. */
-        PeerReply ask(LedgerPeer peer, int shard, AdminRequest request);
+        PeerReply call(LedgerPeer peer, int shard, AdminRequest request);
 
         /** Returns the live agents, any of which may be assigned a replica. */
         List<LedgerPeer> alive();
@@ -51,7 +51,7 @@ public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, 
     }
 
     /** Runs an action on all items concurrently. Waits for all of them, even if one fails. */
-    static <I, T> List<T> each(Collection<I> items, Function<I, T> action) {
+    static <I, T> List<T> inParallel(Collection<I> items, Function<I, T> action) {
         List<CompletableFuture<T>> results = items.stream()
                 .map(item -> CompletableFuture.supplyAsync(() -> action.apply(item), Thread::startVirtualThread))
                 .toList();
@@ -60,11 +60,11 @@ public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, 
     }
 
     <T> List<T> eachShard(Function<Integer, T> action) {
-        return each(IntStream.range(0, charter.shards()).boxed().toList(), action);
+        return inParallel(IntStream.range(0, charter.shards()).boxed().toList(), action);
     }
 
     ShardAnswer submit(int shard, ShardCommand command) {
-        return await(calls.submit(shard, command, RequestTerms.within(deadline)));
+        return await(calls.submit(shard, command, RequestContext.within(deadline)));
     }
 
     /** Commits an entry and then queries the leader, so that the response covers every write acknowledged earlier. */
@@ -82,8 +82,8 @@ public record AdminLinks(Charter charter, ShardCalls calls, ShardRoutes routes, 
         throw unavailable("the leader of shard " + shard + " " + OLD_OR_DOWN);
     }
 
-    <T extends AdminReply> T ask(LedgerPeer peer, int shard, AdminRequest request, Class<T> expected) {
-        return switch (agents.ask(peer, shard, request)) {
+    <T extends AdminReply> T call(LedgerPeer peer, int shard, AdminRequest request, Class<T> expected) {
+        return switch (agents.call(peer, shard, request)) {
             case PeerReply.Admin(AdminReply reply) when expected.isInstance(reply) -> expected.cast(reply);
             case PeerReply.Rejected rejected -> throw new LedgerException(rejected.reason(), rejected.message());
             case PeerReply.Declined(String why) ->

@@ -40,7 +40,7 @@ public final class LedgerAdmin {
     /** Snapshots the keys with a prefix, and returns an id for {@link #list}. The id is valid only at this agent. */
     public long snapshot(String prefix) {
         StepRules.checkPrefix(prefix);
-        listings.values().removeIf(listing -> System.nanoTime() - listing.usedNanos > CutKeeper.IDLE_NANOS);
+        listings.values().removeIf(listing -> System.nanoTime() - listing.usedNanos > CutRegistry.IDLE_NANOS);
         LedgerCut cut = LedgerCut.take(links, false, prefix);
         listings.put(cut.id(), new Listing(cut, System.nanoTime()));
         return cut.id();
@@ -50,7 +50,7 @@ public final class LedgerAdmin {
     public LedgerPage list(long snapshot, String after, int limit) {
         Listing listing = listings.computeIfPresent(snapshot, (_, old) -> new Listing(old.cut, System.nanoTime()));
         if (listing == null) {
-            throw CutKeeper.expired();
+            throw CutRegistry.expired();
         }
         LedgerPage page = RoutedLedger.merge(
                 links.charter(),

@@ -68,12 +68,12 @@ final class LedgerCut implements AutoCloseable {
     }
 
     private <T extends AdminReply> T ask(int shard, AdminRequest request, Class<T> expected) {
-        return links.ask(leaders.get(shard), shard, request, expected);
+        return links.call(leaders.get(shard), shard, request, expected);
     }
 
     /** Frees the copies. A leader that misses this frees its copy after a minute without a read. */
     @Override
     public void close() {
-        links.eachShard(shard -> links.agents().ask(leaders.get(shard), shard, new AdminRequest.DropCut(id)));
+        links.eachShard(shard -> links.agents().call(leaders.get(shard), shard, new AdminRequest.DropCut(id)));
     }
 }

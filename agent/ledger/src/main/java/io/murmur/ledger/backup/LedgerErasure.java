@@ -45,7 +45,7 @@ public final class LedgerErasure {
             replicas.values().retainAll(links.agents().alive());
             described.members().forEach(peer -> replicas.putIfAbsent(peer.id(), peer));
             AdminRequest request = new AdminRequest.Erase(described.commitIndex());
-            return AdminLinks.each(
+            return AdminLinks.inParallel(
                     replicas.values(), peer -> new Outcome(shard, peer.name(), obstacle(peer, shard, request)));
         } catch (LedgerException e) {
             Stream<String> names = replicas.isEmpty()
@@ -58,7 +58,7 @@ public final class LedgerErasure {
     private String obstacle(LedgerPeer peer, int shard, AdminRequest request) {
         for (long heardNanos = System.nanoTime(); ; AdminLinks.pause()) {
             String obstacle = "it " + AdminLinks.OLD_OR_DOWN;
-            switch (links.agents().ask(peer, shard, request)) {
+            switch (links.agents().call(peer, shard, request)) {
                 case PeerReply.Admin(AdminReply.Confirmed _) -> {
                     return "";
                 }

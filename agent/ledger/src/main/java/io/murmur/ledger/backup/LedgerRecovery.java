@@ -83,8 +83,8 @@ public final class LedgerRecovery {
         for (Survivor survivor : survivors) {
             try {
                 if (survivor.shards().contains(shard)) {
-                    Path folder = RaftHost.folder(survivor.directory(), charter, shard);
-                    copies.usable.add(new Copy(survivor.directory(), new SurvivingReplica(folder, committed::add)));
+                    Path directory = RaftHost.replicaDirectory(survivor.directory(), charter, shard);
+                    copies.usable.add(new Copy(survivor.directory(), new SurvivingReplica(directory, committed::add)));
                 }
             } catch (IOException e) {
                 copies.warnings.add(RaftHost.describe(e));

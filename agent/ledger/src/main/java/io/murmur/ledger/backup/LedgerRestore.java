@@ -45,7 +45,7 @@ public final class LedgerRestore {
     /** Adds the space that these rows need to each shard's total. */
     public static void weigh(List<LedgerValue> rows, long[] bytesByShard) {
         for (LedgerValue row : rows) {
-            bytesByShard[Sharding.shardOfRow(row.key(), bytesByShard.length)] += StepRules.room(row);
+            bytesByShard[Sharding.shardOfRow(row.key(), bytesByShard.length)] += StepRules.storedBytes(row);
         }
     }
 
@@ -85,7 +85,8 @@ public final class LedgerRestore {
         int shards = links.charter().shards();
         Map<Integer, List<LedgerValue>> byShard =
                 decode(frame).stream().collect(Collectors.groupingBy(row -> Sharding.shardOfRow(row.key(), shards)));
-        AdminLinks.each(byShard.entrySet(), part -> step(id, part.getKey(), new RestoreStep.Load(part.getValue())));
+        AdminLinks.inParallel(
+                byShard.entrySet(), part -> step(id, part.getKey(), new RestoreStep.Load(part.getValue())));
     }
 
     public void finish(long id) {
@@ -124,7 +125,7 @@ public final class LedgerRestore {
         links.eachShard(links::describe).stream()
                 .flatMap(shard -> shard.members().stream())
                 .forEach(peer -> agents.putIfAbsent(peer.id(), peer));
-        List<String> silent = AdminLinks.each(agents.values(), peer -> responds(peer) ? "" : peer.name()).stream()
+        List<String> silent = AdminLinks.inParallel(agents.values(), peer -> responds(peer) ? "" : peer.name()).stream()
                 .filter(name -> !name.isEmpty())
                 .toList();
         if (!silent.isEmpty()) {
@@ -137,7 +138,7 @@ public final class LedgerRestore {
         for (long end = System.nanoTime() + links.deadline().toNanos();
                 System.nanoTime() - end < 0;
                 AdminLinks.pause()) {
-            PeerReply reply = links.agents().ask(peer, 0, new AdminRequest.Probe());
+            PeerReply reply = links.agents().call(peer, 0, new AdminRequest.Probe());
             if (!(reply instanceof PeerReply.Declined)) {
                 return reply instanceof PeerReply.Admin;
             }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 public final class ReplicaAdmin {
     private final LedgerPeer self;
     private final Supplier<Optional<ShardReplica>> replica;
-    private final CutKeeper cuts = new CutKeeper();
+    private final CutRegistry cuts = new CutRegistry();
     private final ReplicaEraser eraser;
 
     /**
@@ -37,13 +37,13 @@ public final class ReplicaAdmin {
         this.replica = replica;
         this.eraser = new ReplicaEraser(
                 links,
-                RaftHost.folder(settings.directory(), links.charter(), shard),
+                RaftHost.replicaDirectory(settings.directory(), links.charter(), shard),
                 settings.pacing().eraseAfter(),
                 replica);
     }
 
     /** Handles a request. May block for seconds. */
-    public PeerReply answer(AdminRequest request) {
+    public PeerReply handle(AdminRequest request) {
         return switch (request) {
             case AdminRequest.Probe _ -> new PeerReply.Admin(new AdminReply.Confirmed());
             case AdminRequest.Describe _ -> atLeader(this::describe);
@@ -60,7 +60,7 @@ public final class ReplicaAdmin {
 
     private PeerReply atLeader(Function<ShardReplica, AdminReply> action) {
         return replica.get()
-                .filter(running -> running.group().isLedHere())
+                .filter(running -> running.group().isLeader())
                 .<PeerReply>map(leader -> new PeerReply.Admin(action.apply(leader)))
                 .orElse(new PeerReply.Declined("it is not the leader"));
     }

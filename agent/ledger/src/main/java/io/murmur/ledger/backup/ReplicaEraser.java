@@ -43,7 +43,7 @@ final class ReplicaEraser {
     private static final long GRACE_NANOS = 1_000_000_000;
 
     private final AdminLinks links;
-    private final Path folder;
+    private final Path directory;
     private final long periodMillis;
     private final Supplier<Optional<ShardReplica>> running;
     private final AtomicLong requestedIndex = new AtomicLong(-1);
@@ -51,9 +51,9 @@ final class ReplicaEraser {
     private volatile String progress = "it has not started";
     private long restores;
 
-    ReplicaEraser(AdminLinks links, Path folder, Duration eraseAfter, Supplier<Optional<ShardReplica>> running) {
+    ReplicaEraser(AdminLinks links, Path directory, Duration eraseAfter, Supplier<Optional<ShardReplica>> running) {
         this.links = links;
-        this.folder = folder;
+        this.directory = directory;
         this.periodMillis = eraseAfter.toMillis() / 3;
         this.running = running;
     }
@@ -120,8 +120,8 @@ final class ReplicaEraser {
         await(
                 replica,
                 "its old log is still there",
-                () -> ReplicaFiles.segments(folder).stream().allMatch(segment -> segment.start() > through));
-        ReplicaFiles.deleteTransfers(folder, epochMillis);
+                () -> ReplicaFiles.segments(directory).stream().allMatch(segment -> segment.start() > through));
+        ReplicaFiles.deleteTransfers(directory, epochMillis);
         save(new LastErasure(epochMillis, position));
     }
 
@@ -133,7 +133,7 @@ final class ReplicaEraser {
                 Collections.nCopies(3, new LedgerStep.ExpectValue("\0padding", Bytes.of(filling))));
         await(replica, "its log has not started a new segment", () -> {
             long applied = applied(replica);
-            if (ReplicaFiles.segments(folder).stream()
+            if (ReplicaFiles.segments(directory).stream()
                     .anyMatch(each -> each.start() > index && each.start() <= applied)) {
                 return true;
             }
@@ -154,7 +154,7 @@ final class ReplicaEraser {
         await(replica, "it is behind its leader", () -> applied(replica) > applied);
         await(replica, "it has no new snapshot", () -> {
             replica.compact(1);
-            return ReplicaFiles.snapshots(folder).stream().allMatch(snapshot -> snapshot.index() > applied);
+            return ReplicaFiles.snapshots(directory).stream().allMatch(snapshot -> snapshot.index() > applied);
         });
         if (!replica.read(cleaned::equals)) {
             throw new IOException("the leader has sent a snapshot meanwhile");
@@ -184,19 +184,19 @@ final class ReplicaEraser {
 
     /** A new replica starts its first period now. A damaged file makes the erasure due. */
     private LastErasure last(ShardReplica replica) throws IOException {
-        if (!Files.exists(folder.resolve(FILE))) {
+        if (!Files.exists(directory.resolve(FILE))) {
             save(new LastErasure(System.currentTimeMillis(), replica.read(ShardState::position)));
         }
         try {
-            return FramedFiles.read(folder.resolve(FILE), FORMAT).getFirst();
+            return FramedFiles.read(directory.resolve(FILE), FORMAT).getFirst();
         } catch (IOException | NoSuchElementException _) {
             return new LastErasure(0, Long.MAX_VALUE);
         }
     }
 
     private void save(LastErasure erasure) throws IOException {
-        Path draft = folder.resolve(FILE + ".draft");
+        Path draft = directory.resolve(FILE + ".draft");
         FramedFiles.write(draft, FORMAT, List.of(erasure));
-        FramedFiles.publish(draft, folder.resolve(FILE));
+        FramedFiles.publish(draft, directory.resolve(FILE));
     }
 }

@@ -41,8 +41,8 @@ final class SurvivingReplica {
             FramedFiles.read(snapshot.get().file(), SnapshotPiece.FORMAT);
             writtenMillis = snapshot.get().file().toFile().lastModified();
         }
-        walk((batch, _) -> batch.parcels().stream()
-                .flatMap(parcel -> parcel.commands().stream())
+        walk((batch, _) -> batch.batches().stream()
+                .flatMap(commands -> commands.commands().stream())
                 .forEach(command -> {
                     if (command instanceof ShardCommand.Finish(long id, boolean commit) && commit) {
                         commits.accept(id);

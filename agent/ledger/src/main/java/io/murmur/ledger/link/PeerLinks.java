@@ -103,7 +103,7 @@ public final class PeerLinks implements AutoCloseable {
      * Connects, sends a request and waits. Returns {@code Rejected} if the peer's release is too old to parse it. Any
      * other failure returns {@code Declined}, so the request must be idempotent.
      */
-    public PeerReply ask(String address, PeerRequest request, Duration timeout) {
+    public PeerReply sendAndWait(String address, PeerRequest request, Duration timeout) {
         ManagedChannel channel = channel(address);
         if (channel == null) {
             return new PeerReply.Declined("no connection to " + address);

@@ -16,7 +16,7 @@ public record PeerRequest(String to, String ledger, int shard, Body body) {
     public sealed interface Body {}
 
     /** Submits commands to a leader. */
-    public record Submit(CommandBatch parcel) implements Body {}
+    public record Submit(CommandBatch batch) implements Body {}
 
     /** Long-polls a leader for changes, for at most a second. */
     public record Follow(String prefix, long after) implements Body {}

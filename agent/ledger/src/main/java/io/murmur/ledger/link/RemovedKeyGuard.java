@@ -25,7 +25,7 @@ public record RemovedKeyGuard(SwarmTls tls) implements ServerInterceptor {
         try {
             PublicKey key = session.getPeerCertificates()[0].getPublicKey();
             return new GuardedListener<>(
-                    call, next.startCall(call, headers), REMOVED, message -> tls.holds(key) ? message : null);
+                    call, next.startCall(call, headers), REMOVED, message -> tls.accepts(key) ? message : null);
         } catch (SSLPeerUnverifiedException _) {
             call.close(Status.UNAUTHENTICATED, new Metadata());
             return new ServerCall.Listener<>() {};

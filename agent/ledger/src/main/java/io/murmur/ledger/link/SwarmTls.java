@@ -78,7 +78,7 @@ public final class SwarmTls {
     }
 
     /** Returns whether a key derives from one of the secrets as last read. */
-    boolean holds(PublicKey key) {
+    boolean accepts(PublicKey key) {
         for (DerivedCertificate each : derived) {
             if (each.certificate().getPublicKey().equals(key)) {
                 return true;

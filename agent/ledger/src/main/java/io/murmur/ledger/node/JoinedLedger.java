@@ -29,7 +29,7 @@ final class JoinedLedger {
     private final List<ShardInspector> inspectors;
     private final LeaderFinder finder;
     private final ShardLanes lanes;
-    private final AdminDesk adminService;
+    private final AdminService adminService;
 
     JoinedLedger(NodeContext node, RaftHost host, Charter charter, PeerRequestHandler handler) {
         this.node = node;
@@ -41,9 +41,9 @@ final class JoinedLedger {
         inspectors = slots.stream()
                 .map(slot -> new ShardInspector(node, charter, slot))
                 .toList();
-        finder = new LeaderFinder(node, charter, slots, handler::answer);
+        finder = new LeaderFinder(node, charter, slots, handler::handle);
         lanes = new ShardLanes(charter, finder, node.electionTimeouts(2));
-        adminService = new AdminDesk(node, charter, slots, handler, lanes, finder);
+        adminService = new AdminService(node, charter, slots, handler, lanes, finder);
     }
 
     void start(PeriodicTasks tasks) {
@@ -54,13 +54,14 @@ final class JoinedLedger {
         tasks.repeat("checking the heap", -1, degraded, 1000, this::checkHeap);
         adminService.start(tasks);
         for (ReplicaSlot slot : slots) {
-            ShardKeeper maintenance = new ShardKeeper(node, slot, lanes);
-            tasks.repeat("running the replica", slot.shard(), LedgerTrouble.Cause.STORAGE, 200, slot::tend);
+            ShardMaintenance maintenance = new ShardMaintenance(node, slot, lanes);
+            tasks.repeat("running the replica", slot.shard(), LedgerTrouble.Cause.STORAGE, 200, slot::reconcile);
             tasks.repeat("taking a snapshot", slot.shard(), LedgerTrouble.Cause.STORAGE, 500, slot::compact);
-            tasks.repeat("moving a replica", slot.shard(), degraded, 250, new ShardMover(node, charter, slot)::tend);
-            tasks.repeat("expiring sessions and transactions", slot.shard(), degraded, 250, maintenance::tend);
+            tasks.repeat(
+                    "moving a replica", slot.shard(), degraded, 250, new ShardMover(node, charter, slot)::reconcile);
+            tasks.repeat("expiring sessions and transactions", slot.shard(), degraded, 250, maintenance::tick);
             tasks.repeat("checking the members", slot.shard(), degraded, 1000, inspectors.get(slot.shard())::monitor);
-            tasks.repeat("hashing", slot.shard(), degraded, 1000, maintenance::tellRoot);
+            tasks.repeat("hashing", slot.shard(), degraded, 1000, maintenance::publishRoot);
         }
     }
 
@@ -70,13 +71,13 @@ final class JoinedLedger {
      */
     private void keepConnected() {
         Set<LedgerPeer> peers = new HashSet<>();
-        slots.forEach(slot -> slot.replica()
-                .ifPresent(replica -> peers.addAll(replica.group().members())));
+        slots.forEach(slot ->
+                slot.replica().ifPresent(replica -> peers.addAll(replica.group().members())));
         peers.remove(node.self());
         try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             peers.forEach(peer -> executor.execute(() -> {
                 if (!host.probe(peer)
-                        && node.ask(peer, 0, new PeerRequest.ShowCharter()) instanceof PeerReply.Chartered
+                        && node.call(peer, 0, new PeerRequest.ShowCharter()) instanceof PeerReply.Chartered
                         && !host.probe(peer)) {
                     host.reconnect(peer);
                 }
@@ -85,10 +86,10 @@ final class JoinedLedger {
     }
 
     private void findOtherLedgers() {
-        String others = node.cards()
+        String others = node.agents()
                 .alive()
-                .filter(card -> !card.ledger().isEmpty() && !card.ledger().equals(charter.ledger()))
-                .map(card -> card.peer().name())
+                .filter(agent -> !agent.ledger().isEmpty() && !agent.ledger().equals(charter.ledger()))
+                .map(agent -> agent.peer().name())
                 .limit(5)
                 .collect(Collectors.joining(", "));
         node.troubles()
@@ -153,7 +154,7 @@ final class JoinedLedger {
                 if (found.cause() == LedgerTrouble.Cause.NO_LEADER) {
                     troubles.removeIf(local -> local.cause() == found.cause() && local.shard() == found.shard());
                 }
-                troubles.add(TroubleBoard.trouble(found.cause(), found.shard(), found.message()));
+                troubles.add(TroubleRegistry.trouble(found.cause(), found.shard(), found.message()));
             }
         }
         return new LedgerStatus(charter.ledger(), shards, troubles);
@@ -161,7 +162,7 @@ final class JoinedLedger {
 
     private LedgerStatus.OfShard remoteStatus(int shard) {
         String leader = finder.leader(shard).map(LedgerPeer::name).orElse("");
-        List<String> holders = node.cards().holders(charter.ledger(), shard).stream()
+        List<String> holders = node.agents().holders(charter.ledger(), shard).stream()
                 .map(LedgerPeer::name)
                 .toList();
         return withoutReplica(shard, leader, holders);

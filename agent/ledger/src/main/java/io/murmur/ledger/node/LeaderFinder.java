@@ -44,7 +44,7 @@ final class LeaderFinder implements ShardRoutes {
         PeerRequest request = new PeerRequest(peer.id(), charter.ledger(), shard, body);
         CompletableFuture<PeerReply> sent = peer.equals(node.self())
                 ? local.apply(request).orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                : node.links().send(node.cards().locate(peer).address(), request, timeout);
+                : node.links().send(node.agents().locate(peer).address(), request, timeout);
         return sent.whenComplete((reply, failure) -> {
             if (failure != null || reply instanceof PeerReply.Declined) {
                 leaders.remove(shard, peer);
@@ -59,7 +59,7 @@ final class LeaderFinder implements ShardRoutes {
     }
 
     private LedgerPeer guess(int shard) {
-        List<LedgerPeer> known = new ArrayList<>(node.cards().holders(charter.ledger(), shard));
+        List<LedgerPeer> known = new ArrayList<>(node.agents().holders(charter.ledger(), shard));
         slots.get(shard)
                 .replica()
                 .ifPresent(replica -> known.addAll(replica.group().members()));
@@ -71,10 +71,10 @@ final class LeaderFinder implements ShardRoutes {
 
     @Override
     public void requireMachine(String name) {
-        for (CardTable.Seen seen : node.cards().all()) {
-            if (seen.alive() && !seen.card().machines().contains(name)) {
+        for (AgentTable.Seen seen : node.agents().all()) {
+            if (seen.alive() && !seen.member().machines().contains(name)) {
                 throw new LedgerException(
-                        LedgerException.Reason.INVALID, seen.card().peer().name() + " has no state machine " + name);
+                        LedgerException.Reason.INVALID, seen.member().peer().name() + " has no state machine " + name);
             }
         }
     }

@@ -33,21 +33,21 @@ final class LedgerFounding {
      */
     String advance() throws IOException {
         List<AgentCard> members =
-                node.cards().alive().filter(card -> !card.ledger().isEmpty()).toList();
+                node.agents().alive().filter(agent -> !agent.ledger().isEmpty()).toList();
         if (!members.isEmpty()) {
             LedgerPeer peer = members.get(ThreadLocalRandom.current().nextInt(members.size()))
                     .peer();
-            return onReply(peer, node.ask(peer, 0, new PeerRequest.ShowCharter()));
+            return onReply(peer, node.call(peer, 0, new PeerRequest.ShowCharter()));
         }
         if (layout.founders().isEmpty()) {
             return "no agent of the swarm has a ledger, and this one knows no founders";
         }
-        List<AgentCard> founders = node.cards()
+        List<AgentCard> founders = node.agents()
                 .alive()
-                .filter(card -> layout.founders().contains(card.peer().name()))
+                .filter(agent -> layout.founders().contains(agent.peer().name()))
                 .toList();
         List<String> missing = new ArrayList<>(layout.founders());
-        founders.forEach(card -> missing.remove(card.peer().name()));
+        founders.forEach(agent -> missing.remove(agent.peer().name()));
         if (!missing.isEmpty()) {
             return "it waits for the founders " + String.join(", ", missing);
         }
@@ -59,7 +59,7 @@ final class LedgerFounding {
         PeerRequest.Pledge request = new PeerRequest.Pledge(node.self().id(), layout);
         for (AgentCard founder : founders) {
             PeerReply reply =
-                    founder.peer().equals(node.self()) ? pledge(request) : node.ask(founder.peer(), 0, request);
+                    founder.peer().equals(node.self()) ? pledge(request) : node.call(founder.peer(), 0, request);
             if (!(reply instanceof PeerReply.Done)) {
                 return onReply(founder.peer(), reply);
             }
@@ -85,7 +85,8 @@ final class LedgerFounding {
             return showCharter();
         }
         if (!request.layout().equals(layout)) {
-            return new PeerReply.Declined("it is configured with different founders, shards, replicas or sizes: " + layout);
+            return new PeerReply.Declined(
+                    "it is configured with different founders, shards, replicas or sizes: " + layout);
         }
         return node.file().pledge(request.founder())
                 ? new PeerReply.Done()

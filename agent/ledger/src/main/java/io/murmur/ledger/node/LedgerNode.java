@@ -31,7 +31,7 @@ public final class LedgerNode implements AutoCloseable {
     private final PeerRequestHandler handler;
     private final RaftHost host;
     private final PeriodicTasks tasks;
-    private final KeyFollower keys;
+    private final KeyRotationWatcher keys;
     private volatile @Nullable JoinedLedger joined;
     private volatile String awaited = "this agent has just started";
     private boolean closed;
@@ -39,19 +39,19 @@ public final class LedgerNode implements AutoCloseable {
     private LedgerNode(LedgerSettings settings, LedgerSwarm swarm, List<LedgerMachine> machines, MemberFile file)
             throws IOException {
         SwarmTls tls = new SwarmTls(swarm::secrets);
-        CardTable cards = new CardTable(swarm, settings.pacing().replaceAfter());
+        AgentTable agents = new AgentTable(swarm, settings.pacing().replaceAfter());
         node = new NodeContext(
                 settings,
                 machines,
                 file,
-                cards,
+                agents,
                 new PeerLinks(tls.forClient()),
-                new TroubleBoard(swarm::observe),
+                new TroubleRegistry(swarm::observe),
                 swarm::observe);
         founding = new LedgerFounding(node);
         handler = new PeerRequestHandler(node, founding);
-        host = new RaftHost(settings, file.self(), tls, PeerLinks.service(handler::answer));
-        keys = new KeyFollower(node, host, tls);
+        host = new RaftHost(settings, file.self(), tls, PeerLinks.service(handler::handle));
+        keys = new KeyRotationWatcher(node, host, tls);
         tasks = new PeriodicTasks(node.troubles());
     }
 
@@ -87,8 +87,8 @@ public final class LedgerNode implements AutoCloseable {
 
     private void startTasks() throws IOException {
         host.listen();
-        node.cards().refresh(node.ownCard());
-        RaftRedirects redirects = host.redirect(node.cards()::locate);
+        node.agents().refresh(node.ownRecord());
+        RaftRedirects redirects = host.redirect(node.agents()::locate);
         tasks.repeat("following addresses", -1, LedgerTrouble.Cause.DEGRADED, 250, redirects::closeOutdated);
         node.file().charter().ifPresent(this::join);
         tasks.repeat(
@@ -96,9 +96,9 @@ public final class LedgerNode implements AutoCloseable {
                 -1,
                 LedgerTrouble.Cause.DEGRADED,
                 100,
-                () -> node.cards().refresh(node.ownCard()));
+                () -> node.agents().refresh(node.ownRecord()));
         tasks.repeat("closing idle connections", -1, LedgerTrouble.Cause.DEGRADED, 300_000, node.links()::sweep);
-        tasks.repeat("following the keys", -1, LedgerTrouble.Cause.DEGRADED, 250, keys::look);
+        tasks.repeat("following the keys", -1, LedgerTrouble.Cause.DEGRADED, 250, keys::poll);
         if (joined == null) {
             tasks.repeat("joining the ledger", -1, LedgerTrouble.Cause.STORAGE, 200, this::tryJoin);
         }
@@ -184,7 +184,7 @@ public final class LedgerNode implements AutoCloseable {
         node.links().close();
         try (MemberFile _ = node.file()) {
             host.close();
-            tasks.awaitEnd();
+            tasks.awaitTermination();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException _) {

@@ -6,7 +6,7 @@ import io.murmur.ledger.format.RecordFormat;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.raft.RaftHost;
-import io.murmur.ledger.raft.ShardSeat;
+import io.murmur.ledger.raft.ReplicaAssignment;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -30,9 +30,14 @@ final class MemberFile implements AutoCloseable {
      * @param pledged the only member that this one allows to found a ledger, or empty
      * @param charter zero or one element
      */
-    record Promises(LedgerPeer self, boolean durable, String pledged, List<Charter> charter, List<ShardSeat> seats) {}
+    record Promises(
+            LedgerPeer self,
+            boolean durable,
+            String pledged,
+            List<Charter> charter,
+            List<ReplicaAssignment> assignments) {}
 
-    private static final RecordFormat<Promises> FORMAT = new RecordFormat<>(Promises.class);
+    static final RecordFormat<Promises> FORMAT = new RecordFormat<>(Promises.class);
 
     private final Path directory;
     private final FileChannel lock;
@@ -86,10 +91,10 @@ final class MemberFile implements AutoCloseable {
         }
         if (!self().address().equals(settings.advertised())) {
             LedgerPeer moved = new LedgerPeer(self().id(), settings.advertised());
-            promises = new Promises(moved, true, found.pledged, found.charter, found.seats);
+            promises = new Promises(moved, true, found.pledged, found.charter, found.assignments);
         }
-        for (ShardSeat seat : seats()) {
-            require(Files.isDirectory(folder(seat.shard())), "has lost shard " + seat.shard());
+        for (ReplicaAssignment assignment : assignments()) {
+            require(Files.isDirectory(replicaDirectory(assignment.shard())), "has lost shard " + assignment.shard());
         }
     }
 
@@ -116,12 +121,14 @@ final class MemberFile implements AutoCloseable {
         return charter().map(Charter::ledger).orElse("");
     }
 
-    List<ShardSeat> seats() {
-        return promises.seats;
+    List<ReplicaAssignment> assignments() {
+        return promises.assignments;
     }
 
-    Optional<ShardSeat> seat(int shard) {
-        return seats().stream().filter(seat -> seat.shard() == shard).findAny();
+    Optional<ReplicaAssignment> assignment(int shard) {
+        return assignments().stream()
+                .filter(assignment -> assignment.shard() == shard)
+                .findAny();
     }
 
     /** Pledges to a founder unless already pledged. Returns whether this member is now pledged to that founder. */
@@ -134,40 +141,41 @@ final class MemberFile implements AutoCloseable {
 
     /** Joins a ledger, and accepts the replicas that its charter assigns to this member. */
     synchronized void adopt(Charter charter) throws IOException {
-        List<ShardSeat> seats = new ArrayList<>();
+        List<ReplicaAssignment> assignments = new ArrayList<>();
         for (int shard = 0; shard < charter.shards(); shard++) {
             if (charter.members().get(shard).contains(self())) {
-                makeEmpty(RaftHost.folder(directory, charter, shard));
-                seats.add(new ShardSeat(shard, 0, 0));
+                makeEmpty(RaftHost.replicaDirectory(directory, charter, shard));
+                assignments.add(new ReplicaAssignment(shard, 0, 0));
             }
         }
-        save(new Promises(self(), promises.durable, promises.pledged, List.of(charter), seats));
+        save(new Promises(self(), promises.durable, promises.pledged, List.of(charter), assignments));
     }
 
-    synchronized void take(ShardSeat seat) throws IOException {
-        makeEmpty(folder(seat.shard()));
-        replace(seat.shard(), Stream.of(seat));
+    synchronized void assign(ReplicaAssignment assignment) throws IOException {
+        makeEmpty(replicaDirectory(assignment.shard()));
+        replace(assignment.shard(), Stream.of(assignment));
     }
 
     /** Removes an assignment and deletes its replica, which must be stopped. */
     synchronized void leave(int shard) throws IOException {
         replace(shard, Stream.of());
-        FileUtils.deleteFully(folder(shard));
+        FileUtils.deleteFully(replicaDirectory(shard));
     }
 
-    private void replace(int shard, Stream<ShardSeat> with) throws IOException {
-        List<ShardSeat> seats = Stream.concat(seats().stream().filter(seat -> seat.shard() != shard), with)
+    private void replace(int shard, Stream<ReplicaAssignment> with) throws IOException {
+        List<ReplicaAssignment> assignments = Stream.concat(
+                        assignments().stream().filter(assignment -> assignment.shard() != shard), with)
                 .toList();
-        save(new Promises(self(), promises.durable, promises.pledged, promises.charter, seats));
+        save(new Promises(self(), promises.durable, promises.pledged, promises.charter, assignments));
     }
 
-    private Path folder(int shard) {
-        return RaftHost.folder(directory, charter().orElseThrow(), shard);
+    private Path replicaDirectory(int shard) {
+        return RaftHost.replicaDirectory(directory, charter().orElseThrow(), shard);
     }
 
-    private void makeEmpty(Path folder) throws IOException {
-        FileUtils.deleteFully(folder);
-        Files.createDirectories(folder);
+    private void makeEmpty(Path replicaDirectory) throws IOException {
+        FileUtils.deleteFully(replicaDirectory);
+        Files.createDirectories(replicaDirectory);
         FramedFiles.force(directory.resolve(RaftHost.SHARDS));
     }
 

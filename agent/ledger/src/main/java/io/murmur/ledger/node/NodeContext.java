@@ -8,7 +8,7 @@ import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.AgentCard;
 import io.murmur.ledger.placement.LedgerPeer;
-import io.murmur.ledger.raft.ShardSeat;
+import io.murmur.ledger.raft.ReplicaAssignment;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -18,21 +18,21 @@ record NodeContext(
         LedgerSettings settings,
         List<LedgerMachine> machines,
         MemberFile file,
-        CardTable cards,
+        AgentTable agents,
         PeerLinks links,
-        TroubleBoard troubles,
+        TroubleRegistry troubles,
         Consumer<LedgerEvent> events) {
 
     LedgerPeer self() {
         return file.self();
     }
 
-    AgentCard ownCard() {
+    AgentCard ownRecord() {
         return new AgentCard(
                 self(),
                 settings.zone(),
                 file.ledger(),
-                file.seats().stream().map(ShardSeat::shard).toList(),
+                file.assignments().stream().map(ReplicaAssignment::shard).toList(),
                 machines.stream().map(LedgerMachine::name).toList());
     }
 
@@ -41,11 +41,12 @@ record NodeContext(
     }
 
     /** Sends a request to another agent and waits for the reply. */
-    PeerReply ask(LedgerPeer peer, int shard, PeerRequest.Body body) {
-        return ask(peer, shard, body, Duration.ofSeconds(5));
+    PeerReply call(LedgerPeer peer, int shard, PeerRequest.Body body) {
+        return call(peer, shard, body, Duration.ofSeconds(5));
     }
 
-    PeerReply ask(LedgerPeer peer, int shard, PeerRequest.Body body, Duration timeout) {
-        return links.ask(cards.locate(peer).address(), new PeerRequest(peer.id(), file.ledger(), shard, body), timeout);
+    PeerReply call(LedgerPeer peer, int shard, PeerRequest.Body body, Duration timeout) {
+        return links.sendAndWait(
+                agents.locate(peer).address(), new PeerRequest(peer.id(), file.ledger(), shard, body), timeout);
     }
 }

@@ -42,7 +42,7 @@ final class PeerRequestHandler {
         slots = all;
     }
 
-    CompletableFuture<PeerReply> answer(PeerRequest request) {
+    CompletableFuture<PeerReply> handle(PeerRequest request) {
         if (!request.to().equals(node.self().id())) {
             return decline("another member has its address now");
         }
@@ -51,13 +51,13 @@ final class PeerRequestHandler {
             case PeerRequest.Pledge pledge -> async(() -> founding.pledge(pledge));
             case PeerRequest.Invite invite -> atSlot(request, slot -> async(() -> slot.invite(invite)));
             case PeerRequest.Dismiss dismiss -> atSlot(request, slot -> async(() -> slot.dismiss(dismiss)));
-            case PeerRequest.Submit(CommandBatch parcel) -> atLeader(request, replica -> replica.submit(parcel));
+            case PeerRequest.Submit(CommandBatch batch) -> atLeader(request, replica -> replica.submit(batch));
             case PeerRequest.Follow(String prefix, long after) ->
                 atLeader(request, replica -> async(() -> new PeerReply.Changes(replica.follow(prefix, after))));
             case PeerRequest.Prove prove -> atLeader(request, replica -> async(() -> prove(replica, prove)));
             case PeerRequest.Inspect _ -> atSlot(request, slot -> async(() -> ShardInspector.reply(node, slot)));
             case PeerRequest.Admin(AdminRequest admin) ->
-                atSlot(request, slot -> async(() -> admins.get(slot.shard()).answer(admin)));
+                atSlot(request, slot -> async(() -> admins.get(slot.shard()).handle(admin)));
         };
     }
 

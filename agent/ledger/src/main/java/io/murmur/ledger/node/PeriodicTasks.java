@@ -23,9 +23,9 @@ final class PeriodicTasks {
     private final ExecutorService workers = Executors.newCachedThreadPool(
             Thread.ofPlatform().name("ledger-", 0).daemon().factory());
 
-    private final TroubleBoard troubles;
+    private final TroubleRegistry troubles;
 
-    PeriodicTasks(TroubleBoard troubles) {
+    PeriodicTasks(TroubleRegistry troubles) {
         this.troubles = troubles;
     }
 
@@ -62,7 +62,7 @@ final class PeriodicTasks {
     }
 
     /** Waits briefly for running tasks, and then interrupts them. */
-    void awaitEnd() throws InterruptedException {
+    void awaitTermination() throws InterruptedException {
         if (!workers.awaitTermination(2, TimeUnit.SECONDS)) {
             workers.shutdownNow();
         }

@@ -6,9 +6,9 @@ import io.murmur.ledger.link.PeerReply;
 import io.murmur.ledger.link.PeerRequest;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.ReplicaAssignment;
 import io.murmur.ledger.raft.ShardGroup;
 import io.murmur.ledger.raft.ShardReplica;
-import io.murmur.ledger.raft.ShardSeat;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +52,7 @@ final class ReplicaSlot {
     }
 
     Optional<ShardReplica> leading() {
-        return replica().filter(running -> running.group().isLedHere());
+        return replica().filter(running -> running.group().isLeader());
     }
 
     /** Returns whether the local replica has had no leader for longer than an election takes. */
@@ -61,11 +61,11 @@ final class ReplicaSlot {
     }
 
     /** Starts or stops the replica according to its assignment and the disk, and reports its troubles. */
-    synchronized void tend() throws IOException {
-        Optional<ShardSeat> seat = node.file().seat(shard);
-        if (seat.isPresent() && !closed) {
+    synchronized void reconcile() throws IOException {
+        Optional<ReplicaAssignment> assignment = node.file().assignment(shard);
+        if (assignment.isPresent() && !closed) {
             try {
-                keepRunning(seat.get());
+                keepRunning(assignment.get());
             } catch (IOException e) {
                 node.troubles()
                         .raise(
@@ -81,7 +81,7 @@ final class ReplicaSlot {
 
     private void report() {
         ShardReplica running = replica;
-        boolean joining = running != null && running.group().part() == LedgerStatus.Part.JOINING;
+        boolean joining = running != null && running.group().role() == LedgerStatus.Part.JOINING;
         reportStall(joining);
         Optional<String> damage = replica().flatMap(ShardReplica::damage);
         node.troubles().set("damage", damage.isPresent(), shard, LedgerTrouble.Cause.STORAGE, damage.orElse(""));
@@ -118,13 +118,13 @@ final class ReplicaSlot {
                                 : "applying an entry is taking too long; a disk or a state machine may hang");
     }
 
-    private void keepRunning(ShardSeat seat) throws IOException {
+    private void keepRunning(ReplicaAssignment assignment) throws IOException {
         ShardReplica running = replica;
         boolean backoffElapsed = System.nanoTime() - triedNanos >= RESTART_NANOS;
         requireDiskSpace(running == null ? START_BYTES : STOP_BYTES);
         if (running == null) {
             if (backoffElapsed) {
-                start(seat);
+                start(assignment);
             }
         } else if (running.failure().isPresent()) {
             throw new IOException(running.failure().get());
@@ -148,23 +148,23 @@ final class ReplicaSlot {
         if (!(dismiss(new PeerRequest.Dismiss(invite.index())) instanceof PeerReply.Done)) {
             return new PeerReply.Declined("the invitation is outdated");
         }
-        ShardSeat seat = new ShardSeat(shard, invite.term(), invite.index());
-        node.file().take(seat);
-        start(seat);
+        ReplicaAssignment assignment = new ReplicaAssignment(shard, invite.term(), invite.index());
+        node.file().assign(assignment);
+        start(assignment);
         return new PeerReply.Done();
     }
 
     /** Deletes the replica, unless this agent was invited again after the index of the dismissal. */
     synchronized PeerReply dismiss(PeerRequest.Dismiss dismiss) throws IOException {
-        Optional<ShardSeat> seat = node.file().seat(shard);
+        Optional<ReplicaAssignment> assignment = node.file().assignment(shard);
         if (closed
-                || seat.filter(taken -> taken.index() >= dismiss.index()).isPresent()
+                || assignment.filter(taken -> taken.index() >= dismiss.index()).isPresent()
                 || replica()
                         .filter(running -> running.group().membersIndex() > dismiss.index())
                         .isPresent()) {
             return new PeerReply.Declined("the request is outdated");
         }
-        if (seat.isPresent()) {
+        if (assignment.isPresent()) {
             stop();
             node.file().leave(shard);
             closings = 0;
@@ -191,19 +191,19 @@ final class ReplicaSlot {
         closed = true;
         try {
             Optional<ShardGroup> group = leading().map(ShardReplica::group);
-            var successor =
-                    group.flatMap(led -> led.silences().entrySet().stream().min(Map.Entry.comparingByValue()));
+            var successor = group.flatMap(
+                    led -> led.timeSinceResponse().entrySet().stream().min(Map.Entry.comparingByValue()));
             if (successor.isPresent() && successor.get().getValue().compareTo(node.electionTimeouts(1)) < 0) {
-                group.orElseThrow().handOver(successor.get().getKey());
+                group.orElseThrow().transferLeadership(successor.get().getKey());
             }
         } finally {
             stop();
         }
     }
 
-    private void start(ShardSeat seat) throws IOException {
+    private void start(ReplicaAssignment assignment) throws IOException {
         triedNanos = System.nanoTime();
-        replica = host.open(charter, seat, node.machines(), node.events());
+        replica = host.open(charter, assignment, node.machines(), node.events());
         ledNanos = System.nanoTime();
     }
 

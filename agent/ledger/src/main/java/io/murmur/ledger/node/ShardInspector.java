@@ -65,7 +65,7 @@ final class ShardInspector {
         ShardGroup group = running.get().group();
         LedgerStatus.OfShard status = running.get().status();
         String leader = group.leader()
-                .filter(peer -> !peer.equals(node.self()) || group.isLedHere())
+                .filter(peer -> !peer.equals(node.self()) || group.isLeader())
                 .map(LedgerPeer::id)
                 .orElse("");
         return new PeerReply.Inspected(new ReplicaReport(
@@ -101,13 +101,13 @@ final class ShardInspector {
 
     private boolean isMember() {
         return slot.replica()
-                .filter(replica -> replica.group().part() != LedgerStatus.Part.JOINING)
+                .filter(replica -> replica.group().role() != LedgerStatus.Part.JOINING)
                 .isPresent();
     }
 
     private boolean hasLeader() {
         LedgerPeer known = lastLeader;
-        return known != null && census(queryAll(List.of(known))).leader().isPresent();
+        return known != null && health(queryAll(List.of(known))).leader().isPresent();
     }
 
     /** Checks that every member has applied all entries committed before the call. Blocks for at most a few seconds. */
@@ -120,33 +120,33 @@ final class ShardInspector {
             LockSupport.parkNanos(RECONNECT_NANOS);
             replies.putAll(queryAll(replies.keySet()));
         }
-        replies.putAll(queryAll(census(replies).members().stream()
+        replies.putAll(queryAll(health(replies).members().stream()
                 .filter(member -> !replies.containsKey(member))
                 .toList()));
-        long index = census(replies).commitIndex();
-        while (census(replies).hasLaggingMember(index) && System.nanoTime() - began < CATCH_UP_NANOS) {
+        long index = health(replies).commitIndex();
+        while (health(replies).hasLaggingMember(index) && System.nanoTime() - began < CATCH_UP_NANOS) {
             LockSupport.parkNanos(POLL_NANOS);
             replies.putAll(queryAll(replies.keySet().stream()
                     .filter(peer -> !(replies.get(peer) instanceof PeerReply.Declined))
                     .toList()));
         }
-        ShardCensus census = census(replies);
-        lastLeader = census.leader().orElse(null);
+        ShardHealth health = health(replies);
+        lastLeader = health.leader().orElse(null);
         return new Finding(
-                census.leader().map(LedgerPeer::name).orElse(""),
-                census.members().stream().map(LedgerPeer::name).toList(),
-                census.trouble(index).orElse(null));
+                health.leader().map(LedgerPeer::name).orElse(""),
+                health.members().stream().map(LedgerPeer::name).toList(),
+                health.trouble(index).orElse(null));
     }
 
-    private ShardCensus census(Map<LedgerPeer, PeerReply> replies) {
-        return new ShardCensus(slot.shard(), charter.replicas(), replies);
+    private ShardHealth health(Map<LedgerPeer, PeerReply> replies) {
+        return new ShardHealth(slot.shard(), charter.replicas(), replies);
     }
 
     private Set<LedgerPeer> candidates() {
         Set<LedgerPeer> known = new HashSet<>();
         slot.replica().ifPresent(replica -> known.addAll(replica.group().members()));
         if (known.isEmpty()) {
-            known.addAll(node.cards().holders(charter.ledger(), slot.shard()));
+            known.addAll(node.agents().holders(charter.ledger(), slot.shard()));
             Optional.ofNullable(lastLeader).ifPresent(known::add);
         }
         return known.isEmpty() ? Set.copyOf(charter.members().get(slot.shard())) : known;
@@ -164,12 +164,12 @@ final class ShardInspector {
         if (peer.equals(node.self())) {
             return reply(node, slot);
         }
-        PeerReply reply = node.ask(peer, slot.shard(), new PeerRequest.Inspect(), TIMEOUT);
+        PeerReply reply = node.call(peer, slot.shard(), new PeerRequest.Inspect(), TIMEOUT);
         if (!(reply instanceof PeerReply.Rejected)) {
             return reply;
         }
         // Release 0.2 cannot parse Inspect. Given this request, a follower redirects and a leader returns COMPACTED.
-        reply = node.ask(peer, slot.shard(), new PeerRequest.Follow("", -1), TIMEOUT);
+        reply = node.call(peer, slot.shard(), new PeerRequest.Follow("", -1), TIMEOUT);
         return switch (reply) {
             case PeerReply.Rejected it
             when it.reason() == LedgerException.Reason.COMPACTED -> new PeerReply.Elsewhere(peer);
@@ -183,9 +183,9 @@ final class ShardInspector {
         if (!(reply instanceof PeerReply.Declined(String why))) {
             return reply;
         }
-        boolean replaced = node.cards()
+        boolean replaced = node.agents()
                 .named(peer.name())
-                .filter(seen -> !seen.card().peer().equals(peer))
+                .filter(seen -> !seen.member().peer().equals(peer))
                 .isPresent();
         return new PeerReply.Declined(
                 replaced

@@ -8,9 +8,9 @@ import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.placement.LedgerPeer;
 import io.murmur.ledger.placement.ShardPlacement;
 import io.murmur.ledger.raft.RaftHost;
+import io.murmur.ledger.raft.ReplicaAssignment;
 import io.murmur.ledger.raft.ShardGroup;
 import io.murmur.ledger.raft.ShardReplica;
-import io.murmur.ledger.raft.ShardSeat;
 import io.murmur.ledger.state.CommandBatch;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -47,10 +47,10 @@ final class ShardMover {
         this.replaceAfter = node.settings().pacing().replaceAfter();
     }
 
-    void tend() throws IOException {
+    void reconcile() throws IOException {
         Optional<ShardReplica> leading = slot.leading();
         Map<LedgerPeer, Duration> silences =
-                leading.map(replica -> replica.group().silences()).orElse(Map.of());
+                leading.map(replica -> replica.group().timeSinceResponse()).orElse(Map.of());
         Set<LedgerPeer> silent = longerThan(silences, node.electionTimeouts(2));
         excluded.values().removeIf(since -> System.nanoTime() - since > replaceAfter.toNanos());
         if (leading.isEmpty() || !leading.get().group().isSettled()) {
@@ -63,12 +63,13 @@ final class ShardMover {
         List<LedgerPeer> planned = plan(members, silent);
         // Waits for agents that start together, so that a replica moves only once.
         Optional<ShardPlacement.Swap> swap = ShardPlacement.next(members, silent, planned)
-                .filter(_ -> !silent.isEmpty() || node.cards().calm().compareTo(node.electionTimeouts(5)) > 0);
+                .filter(_ ->
+                        !silent.isEmpty() || node.agents().sinceLastJoin().compareTo(node.electionTimeouts(5)) > 0);
         if (swap.isEmpty()) {
             dismissOthers(replica, members);
         } else if (swap.get().out().equals(node.self()) && members.size() > 1) {
             replica.group()
-                    .handOver(members.stream()
+                    .transferLeadership(members.stream()
                             .filter(member -> !member.equals(node.self()))
                             .max(Comparator.comparing(planned::contains))
                             .orElseThrow());
@@ -83,22 +84,22 @@ final class ShardMover {
      */
     private List<LedgerPeer> plan(List<LedgerPeer> members, Set<LedgerPeer> silent) {
         Map<String, AgentCard> eligible = new TreeMap<>();
-        for (CardTable.Seen seen : node.cards().all()) {
-            LedgerPeer peer = seen.card().peer();
+        for (AgentTable.Seen seen : node.agents().all()) {
+            LedgerPeer peer = seen.member().peer();
             if (members.contains(peer)
-                    || (seen.card().ledger().equals(charter.ledger())
+                    || (seen.member().ledger().equals(charter.ledger())
                             && (seen.alive() || seen.age().compareTo(replaceAfter) < 0))) {
-                eligible.put(peer.name(), seen.card());
+                eligible.put(peer.name(), seen.member());
             }
         }
         for (LedgerPeer member : members) {
-            AgentCard card = eligible.get(member.name());
+            AgentCard agent = eligible.get(member.name());
             // An unresponsive member whose agent has a new disk will never return, so it is replaced at once.
-            if (card == null || (!card.peer().equals(member) && !silent.contains(member))) {
+            if (agent == null || (!agent.peer().equals(member) && !silent.contains(member))) {
                 eligible.put(member.name(), new AgentCard(member, "", charter.ledger(), List.of(), List.of()));
             }
         }
-        eligible.values().removeIf(card -> excluded.containsKey(card.peer()));
+        eligible.values().removeIf(agent -> excluded.containsKey(agent.peer()));
         return ShardPlacement.plan(eligible.values(), charter.shards(), charter.replicas())
                 .get(slot.shard());
     }
@@ -110,14 +111,14 @@ final class ShardMover {
         } catch (IOException _) {
             // The learner can replay the log instead. If the disk stays full, the next compaction reports it.
         }
-        Optional<ShardSeat> now = confirm(replica, members);
+        Optional<ReplicaAssignment> now = confirm(replica, members);
         if (now.isEmpty()) {
             return;
         }
         try {
             PeerRequest.Body invite =
                     new PeerRequest.Invite(now.get().term(), now.get().index());
-            if (node.ask(swap.in(), slot.shard(), invite) instanceof PeerReply.Declined(String why)) {
+            if (node.call(swap.in(), slot.shard(), invite) instanceof PeerReply.Declined(String why)) {
                 throw new IOException(why);
             }
             if (replica.group().term() == now.get().term()) {
@@ -139,20 +140,20 @@ final class ShardMover {
     }
 
     private void dismissOthers(ShardReplica replica, List<LedgerPeer> members) {
-        for (LedgerPeer holder : node.cards().holders(charter.ledger(), slot.shard())) {
+        for (LedgerPeer holder : node.agents().holders(charter.ledger(), slot.shard())) {
             if (!members.contains(holder)
-                    && node.cards()
+                    && node.agents()
                             .named(holder.name())
-                            .filter(CardTable.Seen::alive)
+                            .filter(AgentTable.Seen::alive)
                             .isPresent()) {
                 confirm(replica, members)
-                        .ifPresent(now -> node.ask(holder, slot.shard(), new PeerRequest.Dismiss(now.index())));
+                        .ifPresent(now -> node.call(holder, slot.shard(), new PeerRequest.Dismiss(now.index())));
             }
         }
     }
 
     /** Commits an entry, and returns a term and index at which this agent provably led these members. */
-    private Optional<ShardSeat> confirm(ShardReplica replica, List<LedgerPeer> members) {
+    private Optional<ReplicaAssignment> confirm(ShardReplica replica, List<LedgerPeer> members) {
         ShardGroup group = replica.group();
         long term = group.term();
         boolean committed = replica.submit(new CommandBatch(sender, ++sequence, List.of(), List.of()))
@@ -160,9 +161,8 @@ final class ShardMover {
                 .handle((reply, _) -> reply instanceof PeerReply.Answered)
                 .join();
         long index = group.commitIndex();
-        boolean same =
-                group.members().equals(members) && group.isSettled() && group.isLedHere() && group.term() == term;
-        return committed && same ? Optional.of(new ShardSeat(slot.shard(), term, index)) : Optional.empty();
+        boolean same = group.members().equals(members) && group.isSettled() && group.isLeader() && group.term() == term;
+        return committed && same ? Optional.of(new ReplicaAssignment(slot.shard(), term, index)) : Optional.empty();
     }
 
     private static Set<LedgerPeer> longerThan(Map<LedgerPeer, Duration> silences, Duration limit) {

@@ -2,10 +2,9 @@ package io.murmur.ledger.node;
 
 import io.murmur.ledger.backup.LedgerRecovery;
 import io.murmur.ledger.format.FramedFiles;
-import io.murmur.ledger.format.RecordFormat;
 import io.murmur.ledger.placement.Charter;
 import io.murmur.ledger.raft.RaftHost;
-import io.murmur.ledger.raft.ShardSeat;
+import io.murmur.ledger.raft.ReplicaAssignment;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -34,7 +33,7 @@ public final class StoppedMember implements AutoCloseable {
         MemberFile.Promises own = promisesOrNull(path);
         if (own != null) {
             charter = own.charter().getFirst();
-            shards = own.seats().stream().map(ShardSeat::shard).toList();
+            shards = own.assignments().stream().map(ReplicaAssignment::shard).toList();
         } else {
             charter = others.stream()
                     .map(StoppedMember::promisesOrNull)
@@ -43,7 +42,7 @@ public final class StoppedMember implements AutoCloseable {
                     .findFirst()
                     .orElseThrow(() -> noLedger(path));
             shards = IntStream.range(0, charter.shards())
-                    .filter(shard -> Files.isDirectory(RaftHost.folder(directory, charter, shard)))
+                    .filter(shard -> Files.isDirectory(RaftHost.replicaDirectory(directory, charter, shard)))
                     .boxed()
                     .toList();
             if (shards.isEmpty()) {
@@ -63,8 +62,7 @@ public final class StoppedMember implements AutoCloseable {
 
     private static MemberFile.@Nullable Promises promisesOrNull(Path path) {
         try {
-            return FramedFiles.read(ledgerDirectory(path).resolve("member"), new RecordFormat<>(MemberFile.Promises.class))
-                    .stream()
+            return FramedFiles.read(ledgerDirectory(path).resolve("member"), MemberFile.FORMAT).stream()
                     .filter(found -> !found.charter().isEmpty())
                     .findFirst()
                     .orElse(null);

@@ -31,7 +31,7 @@ final class BatchProposer {
     private static final int BATCH_BYTES = 1 << 20;
     private static final int QUEUE_BYTES_MAX = 32 << 20;
 
-    private record Offered(CommandBatch parcel, int weight, CompletableFuture<PeerReply> reply) {}
+    private record Offered(CommandBatch commands, int weight, CompletableFuture<PeerReply> reply) {}
 
     private final RaftServer.Division division;
     private final ShardMachine machine;
@@ -50,8 +50,8 @@ final class BatchProposer {
         this.events = events;
     }
 
-    CompletableFuture<PeerReply> offer(CommandBatch parcel) {
-        Offered offered = new Offered(parcel, parcel.weight(), new CompletableFuture<>());
+    CompletableFuture<PeerReply> offer(CommandBatch commands) {
+        Offered offered = new Offered(commands, commands.weight(), new CompletableFuture<>());
         synchronized (this) {
             if (queuedBytes > QUEUE_BYTES_MAX) {
                 return CompletableFuture.completedFuture(new PeerReply.Declined("the leader is overloaded"));
@@ -98,7 +98,7 @@ final class BatchProposer {
                 firstId + call,
                 term,
                 began / 1_000_000,
-                taken.stream().map(Offered::parcel).toList());
+                taken.stream().map(Offered::commands).toList());
         byte[] bytes = LogBatch.FORMAT.encode(batch);
         CompletableFuture<ShardMachine.Outcome> outcome = machine.expect(batch.id());
         var _ = outcome.whenComplete((applied, failure) -> {
@@ -111,7 +111,7 @@ final class BatchProposer {
             int commands = respond(taken, applied.answers());
             proposeNext();
             events.accept(new LedgerEvent.Committed(
-                    machine.seat().shard(),
+                    machine.assignment().shard(),
                     applied.term(),
                     applied.index(),
                     commands,

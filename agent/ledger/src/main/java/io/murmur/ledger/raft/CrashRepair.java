@@ -129,12 +129,13 @@ final class CrashRepair {
                 : "has acknowledged entry " + mark.lastIndex();
         String held = position.getIndex() < 0 ? "no entries" : "entries up to " + position.getIndex();
         return "it holds " + held + " but " + acknowledged + " ("
-                + (findings.isEmpty() ? "files in " + directory + " are missing or truncated" : findings.getFirst()) + ")";
+                + (findings.isEmpty() ? "files in " + directory + " are missing or truncated" : findings.getFirst())
+                + ")";
     }
 
     private static IOException stop(String why) {
-        return new IOException(
-                why + ". Keep the directory: it may be the last copy. Put the files back, or see murmur ledger recover");
+        return new IOException(why
+                + ". Keep the directory: it may be the last copy. Put the files back, or see murmur ledger recover");
     }
 
     /** Retains only the first set of copies since the replica was last intact. */

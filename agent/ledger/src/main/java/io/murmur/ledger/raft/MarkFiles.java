@@ -23,29 +23,30 @@ import java.util.function.Consumer;
 final class MarkFiles implements Closeable {
 
     /** The content of a file. A mark is valid only for the member and the assignment that wrote it. */
-    record Stored(long sequence, String member, ShardSeat seat, ReplicaMark mark) {}
+    record Stored(long sequence, String member, ReplicaAssignment assignment, ReplicaMark mark) {}
 
     private static final RecordFormat<Stored> FORMAT = new RecordFormat<>(Stored.class);
     private static final int PAGE_BYTES = 4096;
 
     private final List<Path> paths;
     private final String member;
-    private final ShardSeat seat;
+    private final ReplicaAssignment assignment;
 
     // Ratis interrupts its threads, which would close a FileChannel.
     private final List<RandomAccessFile> files = new ArrayList<>();
 
     private long sequence;
 
-    MarkFiles(Path directory, String member, ShardSeat seat) {
+    MarkFiles(Path directory, String member, ReplicaAssignment assignment) {
         this.paths = paths(directory);
         this.member = member;
-        this.seat = seat;
+        this.assignment = assignment;
     }
 
     private static List<Path> paths(Path directory) {
         Path outside = requireNonNull(directory.getParent()).resolveSibling("marks");
-        return List.of(directory.resolve("mark"), outside.resolve(directory.toFile().getName()));
+        return List.of(
+                directory.resolve("mark"), outside.resolve(directory.toFile().getName()));
     }
 
     /** Reads the index of the highest acknowledged entry, whichever member wrote it. It is -1 without a mark. */
@@ -77,7 +78,7 @@ final class MarkFiles implements Closeable {
     private Optional<Stored> read(Path path) throws IOException {
         return FramedFiles.readFirst(path, FORMAT)
                 .filter(stored ->
-                        stored.member().equals(member) && stored.seat().equals(seat));
+                        stored.member().equals(member) && stored.assignment().equals(assignment));
     }
 
     /** Opens the files for writing, and syncs an initial mark. */
@@ -94,7 +95,7 @@ final class MarkFiles implements Closeable {
 
     /** Writes both copies without a sync. They survive a process crash, but not a power failure. */
     void write(ReplicaMark mark) throws IOException {
-        byte[] frame = FramedFiles.frame(FORMAT.encode(new Stored(++sequence, member, seat, mark)));
+        byte[] frame = FramedFiles.frame(FORMAT.encode(new Stored(++sequence, member, assignment, mark)));
         for (RandomAccessFile file : files) {
             if (file.length() < frame.length) {
                 file.setLength(Math.ceilDiv(frame.length, PAGE_BYTES) * (long) PAGE_BYTES);

@@ -136,7 +136,7 @@ final class RaftGate implements ServerInterceptor {
             case InstallSnapshotRequestProto install ->
                 reaches(
                         install.getServerRequest(),
-                        machine -> machine.seat().mayFollow(install.getLeaderTerm()) && !machine.isLoading());
+                        machine -> machine.assignment().mayFollow(install.getLeaderTerm()) && !machine.isLoading());
             // Others would wait in vain for a member that cannot win.
             case RequestVoteRequestProto survey
             when PeerSurvey.isSurvey(survey) ->
@@ -145,7 +145,7 @@ final class RaftGate implements ServerInterceptor {
                 TermIndex last = TermIndex.valueOf(vote.getCandidateLastEntry());
                 yield reaches(
                         vote.getServerRequest(),
-                        machine -> machine.seat().mayVoteFor(last.getTerm(), last.getIndex())
+                        machine -> machine.assignment().mayVoteFor(last.getTerm(), last.getIndex())
                                 && machine.guard().mayVoteFor(last));
             }
             case StartLeaderElectionRequestProto start ->
@@ -155,7 +155,7 @@ final class RaftGate implements ServerInterceptor {
     }
 
     private static boolean follows(ShardMachine machine, AppendEntriesRequestProto append) {
-        if (!machine.seat().mayFollow(append.getLeaderTerm())) {
+        if (!machine.assignment().mayFollow(append.getLeaderTerm())) {
             return false;
         }
         machine.guard().observe(append);

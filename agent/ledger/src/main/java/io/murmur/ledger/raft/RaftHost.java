@@ -95,16 +95,17 @@ public final class RaftHost implements AutoCloseable {
     }
 
     /** Starts a replica from its directory. */
-    public ShardReplica open(Charter charter, ShardSeat seat, List<LedgerMachine> own, Consumer<LedgerEvent> events)
+    public ShardReplica open(
+            Charter charter, ReplicaAssignment assignment, List<LedgerMachine> own, Consumer<LedgerEvent> events)
             throws IOException {
-        RaftGroupId id = groupId(charter, seat.shard());
-        Path folder = folder(settings.directory(), charter, seat.shard());
-        boolean sole = charter.members().get(seat.shard()).size() == 1;
-        ReplicaGuard guard = new ReplicaGuard(folder, server.getId().toString(), seat, sole, events);
+        RaftGroupId id = groupId(charter, assignment.shard());
+        Path directory = replicaDirectory(settings.directory(), charter, assignment.shard());
+        boolean sole = charter.members().get(assignment.shard()).size() == 1;
+        ReplicaGuard guard = new ReplicaGuard(directory, server.getId().toString(), assignment, sole, events);
         ShardMachine machine = new ShardMachine(
-                seat, folder, guard, pieces -> new ShardState(own, charter.shardBytesMax(), pieces), events);
+                assignment, directory, guard, pieces -> new ShardState(own, charter.shardBytesMax(), pieces), events);
         // The initial members apply only until the log contains a configuration.
-        List<LedgerPeer> first = seat.term() == 0 ? charter.members().get(seat.shard()) : List.of();
+        List<LedgerPeer> first = assignment.term() == 0 ? charter.members().get(assignment.shard()) : List.of();
         RaftGroup group = RaftGroup.valueOf(id, ShardGroup.toRatis(first));
         try {
             guard.open();
@@ -132,7 +133,7 @@ public final class RaftHost implements AutoCloseable {
                         GroupManagementRequest.newRemove(ClientId.randomId(), server.getId(), 0, id, false, false)));
             }
         }
-        CrashRepair.dropDrafts(folder(settings.directory(), charter, shard));
+        CrashRepair.dropDrafts(replicaDirectory(settings.directory(), charter, shard));
     }
 
     /** Makes Raft connect to the address that a function returns for a member. Call it once, before a replica opens. */
@@ -178,7 +179,7 @@ public final class RaftHost implements AutoCloseable {
         }
     }
 
-    public static Path folder(Path directory, Charter charter, int shard) {
+    public static Path replicaDirectory(Path directory, Charter charter, int shard) {
         return directory
                 .resolve(SHARDS)
                 .resolve(groupId(charter, shard).getUuid().toString());
@@ -188,8 +189,8 @@ public final class RaftHost implements AutoCloseable {
      * Returns the index of the highest entry that the replica in a directory has acknowledged: -1 if it has no mark,
      * and {@link Long#MAX_VALUE} if it has lost an unknown number of entries.
      */
-    public static long acknowledgedIndex(Path folder) throws IOException {
-        return MarkFiles.readLastIndex(folder);
+    public static long acknowledgedIndex(Path directory) throws IOException {
+        return MarkFiles.readLastIndex(directory);
     }
 
     /** Returns the root cause of a failure, in one line. */

@@ -40,7 +40,7 @@ final class ReplicaGuard implements Closeable {
 
     private final Path directory;
     private final Path current;
-    private final ShardSeat seat;
+    private final ReplicaAssignment assignment;
     private final MarkFiles marks;
     private final @Nullable LastEntryCopy lastEntry;
     private final Consumer<LedgerEvent> events;
@@ -60,11 +60,12 @@ final class ReplicaGuard implements Closeable {
     /**
      * Creates a guard, which touches no file before {@link #open}. {@code sole} means that there is no other replica.
      */
-    ReplicaGuard(Path directory, String member, ShardSeat seat, boolean sole, Consumer<LedgerEvent> events) {
+    ReplicaGuard(
+            Path directory, String member, ReplicaAssignment assignment, boolean sole, Consumer<LedgerEvent> events) {
         this.directory = directory;
         this.current = directory.resolve("current");
-        this.seat = seat;
-        this.marks = new MarkFiles(directory, member, seat);
+        this.assignment = assignment;
+        this.marks = new MarkFiles(directory, member, assignment);
         this.lastEntry = sole ? new LastEntryCopy(directory) : null;
         this.events = events;
     }
@@ -106,7 +107,7 @@ final class ReplicaGuard implements Closeable {
             long term = append.getLeaderTerm();
             long known = commitIndex(append, append.getServerRequest().getReplyId());
             TermIndex old = target;
-            if (old == null && known > Math.max(mark.lastIndex(), seat.index()) && term >= mark.lastTerm()) {
+            if (old == null && known > Math.max(mark.lastIndex(), assignment.index()) && term >= mark.lastTerm()) {
                 startHealing("its peers saw it commit entry " + known + ", so " + directory + " is an old copy");
                 update(mark.withLast(TermIndex.valueOf(term, known)));
                 marks.sync();
@@ -157,7 +158,7 @@ final class ReplicaGuard implements Closeable {
             if (loss != null && mark.compareLast(entry) == 0) {
                 FileUtils.deleteFully(directory.resolve(CrashRepair.DAMAGED));
                 loss = null;
-                events.accept(new LedgerEvent.Healed(seat.shard()));
+                events.accept(new LedgerEvent.Healed(assignment.shard()));
             }
             if (caughtUp) {
                 survey.finish();
@@ -290,6 +291,6 @@ final class ReplicaGuard implements Closeable {
     }
 
     private void report(String message) {
-        events.accept(new LedgerEvent.Repaired(seat.shard(), message));
+        events.accept(new LedgerEvent.Repaired(assignment.shard(), message));
     }
 }

@@ -31,7 +31,7 @@ public final class ShardGroup {
         this.division = division;
     }
 
-    public boolean isLedHere() {
+    public boolean isLeader() {
         return division.getInfo().isAlive() && division.getInfo().isLeaderReady();
     }
 
@@ -78,7 +78,7 @@ public final class ShardGroup {
                 .toList();
     }
 
-    public LedgerStatus.Part part() {
+    public LedgerStatus.Part role() {
         DivisionInfo info = division.getInfo();
         if (info.isLeader()) {
             return LedgerStatus.Part.LEADER;
@@ -90,7 +90,7 @@ public final class ShardGroup {
     }
 
     /** Returns the time since each follower last responded. Empty unless this replica leads. */
-    public Map<LedgerPeer, Duration> silences() {
+    public Map<LedgerPeer, Duration> timeSinceResponse() {
         Map<LedgerPeer, Duration> silences = new LinkedHashMap<>();
         for (ServerRpcProto follower :
                 division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
@@ -129,7 +129,7 @@ public final class ShardGroup {
     }
 
     /** Transfers leadership to a follower, without waiting for an election timeout. */
-    public void handOver(LedgerPeer successor) throws IOException {
+    public void transferLeadership(LedgerPeer successor) throws IOException {
         RaftHost.require(division.getRaftServer()
                 .transferLeadership(new TransferLeadershipRequest(
                         ClientId.randomId(),

@@ -47,7 +47,7 @@ final class ShardMachine extends BaseStateMachine {
     private final ShardSnapshots snapshots;
     private final Map<Long, CompletableFuture<Outcome>> awaited = new ConcurrentHashMap<>();
     private final AtomicLong reportedTerm = new AtomicLong();
-    private final ShardSeat seat;
+    private final ReplicaAssignment assignment;
     private final ReplicaGuard guard;
     private volatile @Nullable String failure;
     private volatile @Nullable RaftStorage storage;
@@ -64,12 +64,12 @@ final class ShardMachine extends BaseStateMachine {
     private volatile ShardSizes sizes;
 
     ShardMachine(
-            ShardSeat seat,
+            ReplicaAssignment assignment,
             Path directory,
             ReplicaGuard guard,
             Function<List<SnapshotPiece>, ShardState> restore,
             Consumer<LedgerEvent> events) {
-        this.seat = seat;
+        this.assignment = assignment;
         this.guard = guard;
         this.restore = restore;
         this.events = events;
@@ -111,7 +111,7 @@ final class ShardMachine extends BaseStateMachine {
         List<String> traces = batch.traces();
         if (!traces.isEmpty() && entry.getIndex() > replayIndex) {
             events.accept(new LedgerEvent.Applied(
-                    seat.shard(), entry.getTerm(), entry.getIndex(), System.nanoTime() - began, traces));
+                    assignment.shard(), entry.getTerm(), entry.getIndex(), System.nanoTime() - began, traces));
         }
         CompletableFuture<Outcome> proposer = awaited.get(batch.id());
         if (proposer != null) {
@@ -206,7 +206,7 @@ final class ShardMachine extends BaseStateMachine {
         snapshots.endInstall();
         guard.acknowledge(getLastAppliedTermIndex());
         events.accept(new LedgerEvent.SnapshotInstalled(
-                seat.shard(), snapshots.index(), snapshots.bytes(), System.nanoTime() - began));
+                assignment.shard(), snapshots.index(), snapshots.bytes(), System.nanoTime() - began));
         loading = false;
     }
 
@@ -253,7 +253,7 @@ final class ShardMachine extends BaseStateMachine {
         // Ratis reports the same leader again after each failed pre-vote.
         long now = term.getAsLong();
         if (leader != null && reportedTerm.getAndSet(now) != now) {
-            events.accept(new LedgerEvent.LeaderChanged(seat.shard(), now, LedgerPeer.nameOf(leader.toString())));
+            events.accept(new LedgerEvent.LeaderChanged(assignment.shard(), now, LedgerPeer.nameOf(leader.toString())));
         }
     }
 
@@ -274,8 +274,8 @@ final class ShardMachine extends BaseStateMachine {
         replayIndex = index;
     }
 
-    ShardSeat seat() {
-        return seat;
+    ReplicaAssignment assignment() {
+        return assignment;
     }
 
     ReplicaGuard guard() {

@@ -53,15 +53,15 @@ public final class ShardReplica {
     }
 
     public int shard() {
-        return machine.seat().shard();
+        return machine.assignment().shard();
     }
 
     public ShardGroup group() {
         return group;
     }
 
-    public CompletableFuture<PeerReply> submit(CommandBatch parcel) {
-        return proposer.offer(parcel);
+    public CompletableFuture<PeerReply> submit(CommandBatch batch) {
+        return proposer.offer(batch);
     }
 
     /** Returns whether an entry has waited to be applied for longer than this. */
@@ -168,7 +168,7 @@ public final class ShardReplica {
     }
 
     public LedgerStatus.OfShard status() {
-        LedgerStatus.Part part = group.part();
+        LedgerStatus.Part part = group.role();
         String leader = group.leader().map(LedgerPeer::name).orElse("");
         List<String> members = group.members().stream().map(LedgerPeer::name).toList();
         long applied = Math.max(0, machine.getLastAppliedTermIndex().getIndex());

@@ -50,7 +50,8 @@ final class ShardSnapshots implements StateMachineStorage {
         Files.createDirectories(published);
         FramedFiles.force(directory);
         installing = false;
-        SingleFileSnapshotInfo newest = newestFirst(directory).stream().findFirst().orElse(null);
+        SingleFileSnapshotInfo newest =
+                newestFirst(directory).stream().findFirst().orElse(null);
         latest = newest;
         return newest == null ? List.of() : FramedFiles.read(newest.getFile().getPath(), SnapshotPiece.FORMAT);
     }

@@ -19,18 +19,18 @@ final class LockWait {
 
     private final ShardLanes lanes;
     private final ShardCommand.Acquire request;
-    private final Supplier<RequestTerms> terms;
-    private final RequestTerms waitDeadline;
+    private final Supplier<RequestContext> context;
+    private final RequestContext waitDeadline;
     private final CompletableFuture<LedgerLock> result = new CompletableFuture<>();
 
     /** Whether the session was seen without a permit. If so, any permit that it holds later came from this wait. */
     private volatile boolean queued;
 
-    LockWait(ShardLanes lanes, ShardCommand.Acquire request, Duration wait, Supplier<RequestTerms> terms) {
+    LockWait(ShardLanes lanes, ShardCommand.Acquire request, Duration wait, Supplier<RequestContext> context) {
         this.lanes = lanes;
         this.request = request;
-        this.terms = terms;
-        this.waitDeadline = RequestTerms.within(wait);
+        this.context = context;
+        this.waitDeadline = RequestContext.within(wait);
     }
 
     CompletableFuture<LedgerLock> start() {
@@ -43,10 +43,10 @@ final class LockWait {
             withdraw();
             return;
         }
-        boolean stays = !waitDeadline.isOver();
+        boolean stays = !waitDeadline.isExpired();
         ShardCommand command =
                 new ShardCommand.Acquire(request.name(), request.session(), request.permits(), request.value(), stays);
-        var _ = lanes.submit(Sharding.LOCK_SHARD, command, terms.get()).whenComplete((answer, failure) -> {
+        var _ = lanes.submit(Sharding.LOCK_SHARD, command, context.get()).whenComplete((answer, failure) -> {
             if (!(answer instanceof ShardAnswer.Locked(LedgerLock lock, long position))) {
                 result.completeExceptionally(LedgerException.of(requireNonNull(failure)));
             } else if (stays && lock.token(request.session()).isEmpty()) {
@@ -64,7 +64,7 @@ final class LockWait {
                         Sharding.LOCK_SHARD,
                         StepRules.lockSubject(request.name()),
                         position,
-                        RequestTerms.within(Duration.ofNanos(nanos)))
+                        RequestContext.within(Duration.ofNanos(nanos)))
                 .orTimeout(nanos, TimeUnit.NANOSECONDS)
                 .whenComplete((_, _) -> tryAcquire());
     }
@@ -72,7 +72,7 @@ final class LockWait {
     private void withdraw() {
         if (queued) {
             var _ = lanes.submit(
-                    Sharding.LOCK_SHARD, new ShardCommand.Release(request.name(), request.session()), terms.get());
+                    Sharding.LOCK_SHARD, new ShardCommand.Release(request.name(), request.session()), context.get());
         }
     }
 }

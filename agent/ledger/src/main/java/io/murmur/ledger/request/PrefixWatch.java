@@ -58,7 +58,7 @@ final class PrefixWatch implements LedgerWatch {
         }
         for (int shard = 0; shard < positions.size(); shard++) {
             var _ = polls.computeIfAbsent(
-                    shard, each -> lanes.follow(each, prefix, positions.get(each), RequestTerms.within(deadline)));
+                    shard, each -> lanes.follow(each, prefix, positions.get(each), RequestContext.within(deadline)));
         }
         return CompletableFuture.anyOf(polls.values().toArray(CompletableFuture<?>[]::new))
                 .handle((_, _) -> collect());

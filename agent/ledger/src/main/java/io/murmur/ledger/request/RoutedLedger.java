@@ -74,8 +74,8 @@ public final class RoutedLedger implements Ledger {
             }
             int count = shards.charter().shards();
             return steps.size() == 1
-                    ? shards.result(Sharding.shardOf(steps.getFirst(), count), new ShardCommand.Run(steps), terms())
-                    : new TwoPhaseCommit(shards, count, steps, terms(), IDS::nextLong).run();
+                    ? shards.result(Sharding.shardOf(steps.getFirst(), count), new ShardCommand.Run(steps), context())
+                    : new TwoPhaseCommit(shards, count, steps, context(), IDS::nextLong).run();
         });
     }
 
@@ -87,10 +87,10 @@ public final class RoutedLedger implements Ledger {
             StepRules.require(
                     limit >= 1 && limit <= LedgerLimits.PAGE_KEYS_MAX,
                     "a page has 1 to " + LedgerLimits.PAGE_KEYS_MAX + " keys");
-            RequestTerms terms = terms();
-            return shards.each(shard -> shards.mark(shard, terms)
+            RequestContext context = context();
+            return shards.each(shard -> shards.mark(shard, context)
                             .thenCompose(mark -> shards.submit(
-                                    shard, new ShardCommand.Scan(prefix, after, limit, mark.nowMillis()), terms))
+                                    shard, new ShardCommand.Scan(prefix, after, limit, mark.nowMillis()), context))
                             .thenApply(ShardAnswer.Scanned.class::cast))
                     .thenApply(scans -> merge(shards.charter(), scans, limit));
         });
@@ -116,7 +116,7 @@ public final class RoutedLedger implements Ledger {
     public CompletableFuture<LedgerWatch> watch(String prefix, String cursor) {
         return request(shards -> {
             StepRules.checkPrefix(prefix);
-            return shards.each(shard -> shards.mark(shard, terms()).thenApply(ShardAnswer.Marked::position))
+            return shards.each(shard -> shards.mark(shard, context()).thenApply(ShardAnswer.Marked::position))
                     .thenApply(present -> new PrefixWatch(shards, prefix, cursor, present, deadline));
         });
     }
@@ -127,28 +127,28 @@ public final class RoutedLedger implements Ledger {
             StepRules.require(
                     ttl.compareTo(LedgerLimits.TTL_MIN) >= 0 && ttl.compareTo(LedgerLimits.TTL_MAX) <= 0,
                     "a session lives from a second to a day");
-            return new SessionCalls(shards, terms()).open(name, ttl, lockDelay);
+            return new SessionCalls(shards, context()).open(name, ttl, lockDelay);
         });
     }
 
     @Override
     public CompletableFuture<LedgerSession> renewSession(long session) {
-        return request(shards -> new SessionCalls(shards, terms()).renew(session));
+        return request(shards -> new SessionCalls(shards, context()).renew(session));
     }
 
     @Override
     public CompletableFuture<Boolean> closeSession(long session) {
-        return request(shards -> new SessionCalls(shards, terms()).close(session));
+        return request(shards -> new SessionCalls(shards, context()).close(session));
     }
 
     @Override
     public CompletableFuture<Boolean> revokeSession(long session) {
-        return request(shards -> new SessionCalls(shards, terms()).revoke(session));
+        return request(shards -> new SessionCalls(shards, context()).revoke(session));
     }
 
     @Override
     public CompletableFuture<List<LedgerSession>> sessions() {
-        return request(shards -> new SessionCalls(shards, terms()).list());
+        return request(shards -> new SessionCalls(shards, context()).list());
     }
 
     @Override
@@ -163,7 +163,7 @@ public final class RoutedLedger implements Ledger {
                     "the value of a lock has at most " + LedgerLimits.LOCK_VALUE_BYTES_MAX + " bytes");
             StepRules.require(!wait.isNegative() && wait.toDays() <= 365, "a wait lasts from no time to a year");
             return new LockWait(
-                            shards, new ShardCommand.Acquire(lock, session, permits, value, true), wait, this::terms)
+                            shards, new ShardCommand.Acquire(lock, session, permits, value, true), wait, this::context)
                     .start();
         });
     }
@@ -172,7 +172,7 @@ public final class RoutedLedger implements Ledger {
     public CompletableFuture<Boolean> release(String lock, long session) {
         return request(shards -> {
             StepRules.checkKey(lock);
-            return shards.flag(Sharding.LOCK_SHARD, new ShardCommand.Release(lock, session), terms());
+            return shards.flag(Sharding.LOCK_SHARD, new ShardCommand.Release(lock, session), context());
         });
     }
 
@@ -180,7 +180,7 @@ public final class RoutedLedger implements Ledger {
     public CompletableFuture<LedgerLock> lock(String lock) {
         return request(shards -> {
             StepRules.checkKey(lock);
-            return shards.submit(Sharding.LOCK_SHARD, new ShardCommand.ReadLock(lock), terms())
+            return shards.submit(Sharding.LOCK_SHARD, new ShardCommand.ReadLock(lock), context())
                     .thenApply(answer -> SessionCalls.forClients(((ShardAnswer.Locked) answer).lock()));
         });
     }
@@ -194,11 +194,14 @@ public final class RoutedLedger implements Ledger {
     public CompletableFuture<LedgerProof> prove(String key, long version) {
         return request(shards -> {
             int shard = Sharding.shardOf(key, shards.charter().shards());
-            RequestTerms terms = terms();
+            RequestContext context = context();
             // The read waits for a transaction that is acknowledged, but not yet finished in this shard.
-            return get(key).thenCompose(_ -> shards.mark(shard, terms))
+            return get(key).thenCompose(_ -> shards.mark(shard, context))
                     .thenCompose(mark -> shards.query(
-                            shard, new PeerRequest.Prove(key, mark.position(), version), PeerReply.Proven.class, terms))
+                            shard,
+                            new PeerRequest.Prove(key, mark.position(), version),
+                            PeerReply.Proven.class,
+                            context))
                     .thenApply(PeerReply.Proven::proof);
         });
     }
@@ -208,8 +211,8 @@ public final class RoutedLedger implements Ledger {
         return status.get();
     }
 
-    private RequestTerms terms() {
-        return new RequestTerms(System.nanoTime() + deadline.toNanos(), trace);
+    private RequestContext context() {
+        return new RequestContext(System.nanoTime() + deadline.toNanos(), trace);
     }
 
     private <T> CompletableFuture<T> request(Function<ShardLanes, CompletableFuture<T>> start) {

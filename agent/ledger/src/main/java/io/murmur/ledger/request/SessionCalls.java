@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  *   <li>A revoked session holds a lock whose name no client can use. That lock disappears with the session.
  * </ul>
  */
-record SessionCalls(ShardCalls shards, RequestTerms terms) {
+record SessionCalls(ShardCalls shards, RequestContext context) {
     private static final String LOCK_DELAY = " (lock delay)";
 
     CompletableFuture<Long> open(String agent, Duration ttl, boolean lockDelay) {
@@ -42,7 +42,7 @@ record SessionCalls(ShardCalls shards, RequestTerms terms) {
     }
 
     CompletableFuture<Boolean> close(long id) {
-        return shards.flag(Sharding.LOCK_SHARD, new ShardCommand.CloseSession(id), terms);
+        return shards.flag(Sharding.LOCK_SHARD, new ShardCommand.CloseSession(id), context);
     }
 
     CompletableFuture<Boolean> revoke(long id) {
@@ -94,12 +94,12 @@ record SessionCalls(ShardCalls shards, RequestTerms terms) {
     }
 
     private CompletableFuture<LedgerLock> lock(ShardCommand command) {
-        return shards.submit(Sharding.LOCK_SHARD, command, terms)
+        return shards.submit(Sharding.LOCK_SHARD, command, context)
                 .thenApply(answer -> ((ShardAnswer.Locked) answer).lock());
     }
 
     private CompletableFuture<List<LedgerSession>> sessions(ShardCommand command) {
-        return shards.submit(Sharding.LOCK_SHARD, command, terms)
+        return shards.submit(Sharding.LOCK_SHARD, command, context)
                 .thenApply(answer -> ((ShardAnswer.Sessions) answer).sessions());
     }
 }

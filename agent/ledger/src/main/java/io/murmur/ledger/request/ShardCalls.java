@@ -9,17 +9,17 @@ import java.util.concurrent.CompletableFuture;
 public interface ShardCalls {
 
     /** Returns the result, which is never {@code Again} or {@code Failed}, or fails with a {@link LedgerException}. */
-    CompletableFuture<ShardAnswer> submit(int shard, ShardCommand command, RequestTerms terms);
+    CompletableFuture<ShardAnswer> submit(int shard, ShardCommand command, RequestContext context);
 
-    default CompletableFuture<Boolean> flag(int shard, ShardCommand command, RequestTerms terms) {
-        return submit(shard, command, terms).thenApply(answer -> ((ShardAnswer.Flag) answer).value());
+    default CompletableFuture<Boolean> flag(int shard, ShardCommand command, RequestContext context) {
+        return submit(shard, command, context).thenApply(answer -> ((ShardAnswer.Flag) answer).value());
     }
 
-    default CompletableFuture<LedgerResult> result(int shard, ShardCommand command, RequestTerms terms) {
-        return submit(shard, command, terms).thenApply(answer -> ((ShardAnswer.Ran) answer).result());
+    default CompletableFuture<LedgerResult> result(int shard, ShardCommand command, RequestContext context) {
+        return submit(shard, command, context).thenApply(answer -> ((ShardAnswer.Ran) answer).result());
     }
 
-    default CompletableFuture<ShardAnswer.Marked> mark(int shard, RequestTerms terms) {
-        return submit(shard, new ShardCommand.Mark(), terms).thenApply(ShardAnswer.Marked.class::cast);
+    default CompletableFuture<ShardAnswer.Marked> mark(int shard, RequestContext context) {
+        return submit(shard, new ShardCommand.Mark(), context).thenApply(ShardAnswer.Marked.class::cast);
     }
 }

@@ -47,7 +47,11 @@ final class ShardLane {
             .thenComparingInt(waiting -> -waiting.blocked);
 
     private record Waiting(
-            ShardCommand command, int weight, RequestTerms terms, int blocked, CompletableFuture<ShardAnswer> answer) {
+            ShardCommand command,
+            int weight,
+            RequestContext context,
+            int blocked,
+            CompletableFuture<ShardAnswer> answer) {
         boolean frees() {
             return command instanceof ShardCommand.Decide || command instanceof ShardCommand.Finish;
         }
@@ -72,8 +76,8 @@ final class ShardLane {
         this.attempt = attempt;
     }
 
-    CompletableFuture<ShardAnswer> submit(ShardCommand command, RequestTerms terms) {
-        Waiting waiting = new Waiting(command, COMMAND_BYTES + command.weight(), terms, 0, new CompletableFuture<>());
+    CompletableFuture<ShardAnswer> submit(ShardCommand command, RequestContext context) {
+        Waiting waiting = new Waiting(command, COMMAND_BYTES + command.weight(), context, 0, new CompletableFuture<>());
         if (openBytes.addAndGet(waiting.weight) > OPEN_BYTES_MAX) {
             fail(waiting, LedgerException.Reason.BUSY, "too many requests wait for shard " + shard);
         } else {
@@ -91,7 +95,7 @@ final class ShardLane {
 
     private synchronized void park(Waiting waiting) {
         List<Waiting> group = parked;
-        group.add(new Waiting(waiting.command, waiting.weight, waiting.terms, waiting.blocked + 1, waiting.answer));
+        group.add(new Waiting(waiting.command, waiting.weight, waiting.context, waiting.blocked + 1, waiting.answer));
         if (group.size() == 1) {
             after(Math.min(2 + 4 * waiting.blocked, PARKED_MILLIS_MAX), () -> {
                 unpark(group);
@@ -154,8 +158,8 @@ final class ShardLane {
         List<String> traces = new ArrayList<>();
         for (Waiting waiting : taken) {
             commands.add(waiting.command);
-            if (!waiting.terms.trace().isEmpty()) {
-                traces.add(waiting.terms.trace());
+            if (!waiting.context.trace().isEmpty()) {
+                traces.add(waiting.context.trace());
             }
         }
         return new CommandBatch(sender, number, commands, traces);
@@ -212,7 +216,7 @@ final class ShardLane {
 
     /** Each rejection costs a log entry, so clients that retry without backoff would slow down the restore. */
     private void failLater(Waiting waiting, ShardAnswer.Failed failed) {
-        long remainingMillis = TimeUnit.NANOSECONDS.toMillis(waiting.terms.endNanos() - System.nanoTime());
+        long remainingMillis = TimeUnit.NANOSECONDS.toMillis(waiting.context.endNanos() - System.nanoTime());
         after(
                 Math.clamp(remainingMillis / 2, 0, RESTORING_MILLIS),
                 () -> fail(waiting, failed.reason(), failed.message()));
@@ -236,12 +240,12 @@ final class ShardLane {
     }
 
     private boolean isOver(Waiting waiting) {
-        return closed || waiting.terms.isOver();
+        return closed || waiting.context.isExpired();
     }
 
     private void giveUp(Waiting waiting, boolean inDoubt) {
         String why = closed ? "this agent is stopping" : lastError;
-        if (inDoubt && !waiting.command.onlyReads()) {
+        if (inDoubt && !waiting.command.isReadOnly()) {
             fail(
                     waiting,
                     LedgerException.Reason.OUTCOME_UNKNOWN,

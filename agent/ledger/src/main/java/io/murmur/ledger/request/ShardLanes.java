@@ -32,13 +32,13 @@ public final class ShardLanes implements ShardCalls {
     }
 
     @Override
-    public CompletableFuture<ShardAnswer> submit(int shard, ShardCommand command, RequestTerms terms) {
-        return lanes.get(shard).submit(command, terms);
+    public CompletableFuture<ShardAnswer> submit(int shard, ShardCommand command, RequestContext context) {
+        return lanes.get(shard).submit(command, context);
     }
 
     /** Sends a leader a request that needs no log entry, retrying until the deadline. */
     <T extends PeerReply> CompletableFuture<T> query(
-            int shard, PeerRequest.Body request, Class<T> expected, RequestTerms terms) {
+            int shard, PeerRequest.Body request, Class<T> expected, RequestContext context) {
         return routes.send(shard, request, QUERY_ATTEMPT)
                 .exceptionally(_ -> new PeerReply.Declined("no answer"))
                 .thenCompose(reply -> {
@@ -48,17 +48,17 @@ public final class ShardLanes implements ShardCalls {
                     if (reply instanceof PeerReply.Rejected rejected) {
                         throw new LedgerException(rejected.reason(), rejected.message());
                     }
-                    if (closed || terms.isOver()) {
+                    if (closed || context.isExpired()) {
                         throw new LedgerException(
                                 LedgerException.Reason.UNAVAILABLE, "shard " + shard + " is unavailable");
                     }
                     return CompletableFuture.completedFuture(reply)
-                            .thenComposeAsync(_ -> query(shard, request, expected, terms), ShardLane.later(50));
+                            .thenComposeAsync(_ -> query(shard, request, expected, context), ShardLane.later(50));
                 });
     }
 
-    CompletableFuture<ChangeFeed.Stretch> follow(int shard, String prefix, long after, RequestTerms terms) {
-        return query(shard, new PeerRequest.Follow(prefix, after), PeerReply.Changes.class, terms)
+    CompletableFuture<ChangeFeed.Stretch> follow(int shard, String prefix, long after, RequestContext context) {
+        return query(shard, new PeerRequest.Follow(prefix, after), PeerReply.Changes.class, context)
                 .thenApply(PeerReply.Changes::stretch);
     }
 

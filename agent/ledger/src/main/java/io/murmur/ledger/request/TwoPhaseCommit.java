@@ -25,16 +25,16 @@ public final class TwoPhaseCommit {
 
     private final ShardCalls calls;
     private final List<LedgerStep> steps;
-    private final RequestTerms terms;
+    private final RequestContext context;
     private final LongSupplier ids;
     private final List<Integer> shardOfStep;
     private final List<Integer> shards;
     private final Map<Integer, LedgerValue> values = new TreeMap<>();
 
-    TwoPhaseCommit(ShardCalls calls, int shardCount, List<LedgerStep> steps, RequestTerms terms, LongSupplier ids) {
+    TwoPhaseCommit(ShardCalls calls, int shardCount, List<LedgerStep> steps, RequestContext context, LongSupplier ids) {
         this.calls = calls;
         this.steps = steps;
-        this.terms = terms;
+        this.context = context;
         this.ids = ids;
         this.shardOfStep =
                 steps.stream().map(step -> Sharding.shardOf(step, shardCount)).toList();
@@ -46,26 +46,26 @@ public final class TwoPhaseCommit {
      * has already committed it. Any agent may do this at any time.
      */
     public static CompletableFuture<Boolean> resolve(ShardCalls calls, long id, List<Integer> shards) {
-        return calls.flag(shards.getFirst(), new ShardCommand.Decide(id, false), RequestTerms.within(FINISH_TIME))
+        return calls.flag(shards.getFirst(), new ShardCommand.Decide(id, false), RequestContext.within(FINISH_TIME))
                 .thenCompose(committed -> finish(calls, id, shards, committed));
     }
 
     /** The coordinator may forget a commit only after every participant has applied it. */
     private static CompletableFuture<Boolean> finish(ShardCalls calls, long id, List<Integer> shards, boolean commit) {
-        RequestTerms terms = RequestTerms.within(FINISH_TIME);
+        RequestContext context = RequestContext.within(FINISH_TIME);
         return CompletableFuture.allOf(shards.stream()
                         .skip(1)
-                        .map(shard -> calls.submit(shard, new ShardCommand.Finish(id, commit), terms))
+                        .map(shard -> calls.submit(shard, new ShardCommand.Finish(id, commit), context))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenCompose(_ -> commit
-                        ? calls.submit(shards.getFirst(), new ShardCommand.Forget(id), terms)
+                        ? calls.submit(shards.getFirst(), new ShardCommand.Forget(id), context)
                                 .thenApply(_ -> true)
                         : CompletableFuture.completedFuture(false));
     }
 
     CompletableFuture<LedgerResult> run() {
         return shards.size() == 1
-                ? calls.result(shards.getFirst(), new ShardCommand.Run(steps), terms)
+                ? calls.result(shards.getFirst(), new ShardCommand.Run(steps), context)
                 : prepare(ids.getAsLong(), 0);
     }
 
@@ -82,7 +82,7 @@ public final class TwoPhaseCommit {
                         shard,
                         new ShardCommand.Prepare(
                                 id, shards, own.stream().map(steps::get).toList()),
-                        terms)
+                        context)
                 .exceptionally(failure -> {
                     abort(id, prepared + 1);
                     throw withoutEffect(failure, shard);
@@ -102,7 +102,7 @@ public final class TwoPhaseCommit {
 
     /** The caller need not wait for the participants: their keys stay reserved until they know the outcome. */
     private CompletableFuture<LedgerResult> decide(long id) {
-        return calls.flag(shards.getFirst(), new ShardCommand.Decide(id, true), terms)
+        return calls.flag(shards.getFirst(), new ShardCommand.Decide(id, true), context)
                 .exceptionally(failure -> {
                     var _ = resolve(calls, id, shards);
                     throw steps.stream().anyMatch(StepRules::mayWrite)
@@ -121,7 +121,7 @@ public final class TwoPhaseCommit {
     /** Only this agent can propose to commit. Until it has, it may abort without consulting the coordinator. */
     private void abort(long id, int prepared) {
         for (int shard : shards.subList(0, prepared)) {
-            var _ = calls.submit(shard, new ShardCommand.Finish(id, false), RequestTerms.within(FINISH_TIME));
+            var _ = calls.submit(shard, new ShardCommand.Finish(id, false), RequestContext.within(FINISH_TIME));
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 final class LockTable {
 
     /** A waiter that has not retried for this long is dropped from the queue. */
-    static final long PLACE_MILLIS = 3000;
+    static final long WAITER_TIMEOUT_MILLIS = 3000;
 
     private static final int TICKETS_MAX = 50_000;
 
@@ -41,7 +41,7 @@ final class LockTable {
 
     void acquire(ShardCommand.Acquire request, String owner, long freshToken, long nowMillis) {
         for (Ticket ticket : queue(request.name())) {
-            if (!ticket.holds() && nowMillis - ticket.askedMillis() > PLACE_MILLIS) {
+            if (!ticket.holds() && nowMillis - ticket.askedMillis() > WAITER_TIMEOUT_MILLIS) {
                 release(request.name(), ticket.holder().session());
             }
         }

@@ -11,12 +11,12 @@ import java.util.List;
  * @param term the term in which the leader read its clock
  * @param stampMillis the leader's monotonic clock; only differences within a term are meaningful
  */
-public record LogBatch(long id, long term, long stampMillis, List<CommandBatch> parcels) {
+public record LogBatch(long id, long term, long stampMillis, List<CommandBatch> batches) {
     public static final RecordFormat<LogBatch> FORMAT = new RecordFormat<>(LogBatch.class);
 
     public List<String> traces() {
         List<String> traces = new ArrayList<>();
-        parcels.forEach(parcel -> traces.addAll(parcel.traces()));
+        batches.forEach(batch -> traces.addAll(batch.traces()));
         return traces;
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 final class Receipts {
 
     /** Ten times the longest deadline. */
-    static final long KEPT_MILLIS = 600_000;
+    static final long RETENTION_MILLIS = 600_000;
 
     private static final int SENDERS_MAX = 16_384;
 
@@ -27,7 +27,7 @@ final class Receipts {
                                 - requireNonNull(oldestFirst.firstEntry())
                                         .getValue()
                                         .atMillis()
-                        > KEPT_MILLIS) {
+                        > RETENTION_MILLIS) {
             oldestFirst.pollFirstEntry();
         }
         Receipt last = oldestFirst.get(batch.sender());

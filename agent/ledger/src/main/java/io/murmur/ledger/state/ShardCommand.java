@@ -50,7 +50,7 @@ public sealed interface ShardCommand {
     record Restore(long id, RestoreStep step) implements ShardCommand {}
 
     /** Returns whether the command is read-only, so that a lost response leaves no doubt. */
-    default boolean onlyReads() {
+    default boolean isReadOnly() {
         return switch (this) {
             case Run run -> run.steps().stream().noneMatch(StepRules::mayWrite);
             case Scan _, Mark _, ListSessions _, ReadLock _ -> true;

@@ -54,17 +54,17 @@ public final class ShardState {
     public List<List<ShardAnswer>> apply(LogBatch batch, long term) {
         clock = clock.after(batch, term);
         sessions.expire(clock.nowMillis());
-        List<List<ShardAnswer>> answers = new ArrayList<>(batch.parcels().size());
-        for (CommandBatch parcel : batch.parcels()) {
-            answers.add(receipts.once(parcel, clock.nowMillis(), this::executeAll));
+        List<List<ShardAnswer>> answers = new ArrayList<>(batch.batches().size());
+        for (CommandBatch commands : batch.batches()) {
+            answers.add(receipts.once(commands, clock.nowMillis(), this::executeAll));
         }
         return answers;
     }
 
-    private List<ShardAnswer> executeAll(CommandBatch parcel) {
-        List<ShardAnswer> answers = new ArrayList<>(parcel.commands().size());
+    private List<ShardAnswer> executeAll(CommandBatch commands) {
+        List<ShardAnswer> answers = new ArrayList<>(commands.commands().size());
         long weight = 0;
-        for (ShardCommand command : parcel.commands()) {
+        for (ShardCommand command : commands.commands()) {
             try {
                 answers.add(weight < LedgerLimits.TRANSACTION_BYTES_MAX ? execute(command) : AGAIN);
             } catch (LedgerException e) {

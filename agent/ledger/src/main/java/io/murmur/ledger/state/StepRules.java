@@ -40,7 +40,7 @@ public final class StepRules {
     }
 
     /** Returns how many bytes a row counts towards a shard's capacity. */
-    public static long room(LedgerValue row) {
+    public static long storedBytes(LedgerValue row) {
         return ShardRows.weight(row);
     }
 

@@ -139,6 +139,6 @@ class LedgerRecoveryTest {
 
     private Path folder(int shard, String name) throws IOException {
         return Files.createDirectories(
-                RaftHost.folder(directory, CHARTER, shard).resolve(name));
+                RaftHost.replicaDirectory(directory, CHARTER, shard).resolve(name));
     }
 }

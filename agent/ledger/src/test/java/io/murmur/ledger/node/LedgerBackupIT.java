@@ -159,7 +159,7 @@ class LedgerBackupIT {
                 PeerLinks links = new PeerLinks(new SwarmTls(() -> List.of(LedgerCluster.SECRET)).forClient())) {
             cluster.at("a").put("before", Bytes.NONE).join();
             LedgerPeer leader = cluster.peer("a");
-            Function<AdminRequest, PeerReply> ask = request -> links.ask(
+            Function<AdminRequest, PeerReply> ask = request -> links.sendAndWait(
                     leader.address(),
                     new PeerRequest(leader.id(), cluster.status("a").ledger(), 0, new PeerRequest.Admin(request)),
                     Duration.ofSeconds(30));

@@ -46,7 +46,18 @@ class LedgerFormatTest {
 
     /** Names are not encoded. This maps each renamed type or component to its name in the fixture. */
     private static final Map<String, String> FIXTURE_NAMES = Map.of(
-"CommandBatch", "Parcel", "batch", "parcel", "batches", "parcels", "MemberRecord", "AgentCard", "ReplicaAssignment", "ShardSeat", "assignments", "seats");
+            "CommandBatch",
+            "Parcel",
+            "batch",
+            "parcel",
+            "batches",
+            "parcels",
+            "MemberRecord",
+            "AgentCard",
+            "ReplicaAssignment",
+            "ShardSeat",
+            "assignments",
+            "seats");
 
     @Test
     void anEntryOfVersionOneIsReadAndWritten() {

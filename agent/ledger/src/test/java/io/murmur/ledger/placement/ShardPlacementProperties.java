@@ -45,11 +45,11 @@ class ShardPlacementProperties {
     void loadsAreNearlyEven(@ForAll long seed) {
         Random random = new Random(seed);
         List<AgentCard> agents = agents(seed, random.nextInt(3, 15), 0);
-        List<LedgerPeer> seats = ShardPlacement.plan(agents, random.nextInt(1, 20), 3).stream()
+        List<LedgerPeer> placed = ShardPlacement.plan(agents, random.nextInt(1, 20), 3).stream()
                 .flatMap(List::stream)
                 .toList();
         agents.forEach(
-                agent -> assertTrue(Collections.frequency(seats, agent.peer()) <= seats.size() / agents.size() + 3));
+                agent -> assertTrue(Collections.frequency(placed, agent.peer()) <= placed.size() / agents.size() + 3));
     }
 
     @Property(tries = 200)

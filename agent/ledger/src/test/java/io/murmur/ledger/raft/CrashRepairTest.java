@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each test starts with a directory as release 0.2 leaves it, without marks: entries 0 to 5 in two segments. */
 class CrashRepairTest {
-    private static final ShardSeat SEAT = new ShardSeat(0, 0, 0);
+    private static final ReplicaAssignment ASSIGNMENT = new ReplicaAssignment(0, 0, 0);
     private static final List<Long> ALL = List.of(0L, 1L, 2L, 3L, 4L, 5L);
 
     private Path directory = Path.of("");
@@ -82,7 +82,7 @@ class CrashRepairTest {
     }
 
     private CrashRepair.Result repair(boolean sole) throws IOException {
-        try (MarkFiles marks = new MarkFiles(folder, "a~1", SEAT)) {
+        try (MarkFiles marks = new MarkFiles(folder, "a~1", ASSIGNMENT)) {
             return CrashRepair.repair(folder, marks, sole);
         }
     }
@@ -107,7 +107,7 @@ class CrashRepairTest {
     void aDirectoryWithoutAMarkOpensIntactAndGetsOne() throws IOException {
         var mark = new ReplicaMark(2, "b~2", 2, 5, Bytes.of(entry(3).toByteArray()));
         assertEquals(new CrashRepair.Result(mark, List.of(), Optional.empty()), repair(true));
-        assertEquals(Optional.of(mark), new MarkFiles(folder, "a~1", SEAT).read(_ -> {}));
+        assertEquals(Optional.of(mark), new MarkFiles(folder, "a~1", ASSIGNMENT).read(_ -> {}));
         assertEquals(ALL, indexes());
     }
 
@@ -118,9 +118,9 @@ class CrashRepairTest {
                 HexFormat.of().parseHex("000000122f7b06c5020e06617e310000000406627e32040a0209"));
         assertEquals(
                 Optional.of(new ReplicaMark(2, "b~2", 2, 5, Bytes.of(new byte[] {9}))),
-                new MarkFiles(folder, "a~1", SEAT).read(_ -> {}));
-        assertEquals(Optional.empty(), new MarkFiles(folder, "a~2", SEAT).read(_ -> {}));
-        assertEquals(Optional.empty(), new MarkFiles(folder, "a~1", new ShardSeat(0, 3, 9)).read(_ -> {}));
+                new MarkFiles(folder, "a~1", ASSIGNMENT).read(_ -> {}));
+        assertEquals(Optional.empty(), new MarkFiles(folder, "a~2", ASSIGNMENT).read(_ -> {}));
+        assertEquals(Optional.empty(), new MarkFiles(folder, "a~1", new ReplicaAssignment(0, 3, 9)).read(_ -> {}));
     }
 
     @Test

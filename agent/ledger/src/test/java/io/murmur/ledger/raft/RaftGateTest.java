@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 
 class RaftGateTest {
     private final RaftGroupId group = RaftGroupId.randomId();
-    private final ShardSeat seat = new ShardSeat(0, 5, 100);
+    private final ReplicaAssignment assignment = new ReplicaAssignment(0, 5, 100);
     private final Path folder = Path.of("shards/unused");
-    private final ReplicaGuard guard = new ReplicaGuard(folder, "a~new", seat, false, _ -> {});
+    private final ReplicaGuard guard = new ReplicaGuard(folder, "a~new", assignment, false, _ -> {});
     private final ShardMachine machine =
-            new ShardMachine(seat, folder, guard, pieces -> new ShardState(List.of(), 1, pieces), _ -> {});
+            new ShardMachine(assignment, folder, guard, pieces -> new ShardState(List.of(), 1, pieces), _ -> {});
     private final RaftGate gate = new RaftGate(RaftPeerId.valueOf("a~new"), Map.of(group, machine));
 
     private RaftRpcRequestProto.Builder to(String id) {

@@ -30,7 +30,7 @@ class RaftHostIT {
         int second = LedgerCluster.freePort();
         try (RaftHost host = listen(folder, first)) {
             Charter charter = new Charter("01", 2, 1, List.of(List.of(peer(first), peer(second))));
-            host.open(charter, new ShardSeat(0, 0, 0), List.of(), _ -> {});
+            host.open(charter, new ReplicaAssignment(0, 0, 0), List.of(), _ -> {});
             assertFalse(host.probe(peer(second)));
             try (RaftHost _ = listen(folder, second)) {
                 host.reconnect(peer(second));

@@ -30,7 +30,7 @@ class ShardLaneTest {
     private record Network(Function<CommandBatch, CompletableFuture<PeerReply>> carry) implements ShardRoutes {
         @Override
         public CompletableFuture<PeerReply> send(int shard, PeerRequest.Body request, Duration timeout) {
-            return carry.apply(((PeerRequest.Submit) request).parcel());
+            return carry.apply(((PeerRequest.Submit) request).batch());
         }
 
         @Override
@@ -41,17 +41,16 @@ class ShardLaneTest {
     void aCommandIsAppliedOnceThoughResponsesAreLostAndLeadersChange() {
         SteppedShard shard = new SteppedShard(1000);
         AtomicInteger attempts = new AtomicInteger();
-        Network network = new Network(parcel -> {
+        Network network = new Network(batch -> {
             int attempt = attempts.getAndIncrement() % 4;
-            PeerReply reply = attempt % 2 == 0
-                    ? new PeerReply.Declined("no leader")
-                    : new PeerReply.Answered(shard.apply(parcel));
+            PeerReply reply =
+                    attempt % 2 == 0 ? new PeerReply.Declined("no leader") : new PeerReply.Answered(shard.apply(batch));
             return attempt == 1
                     ? CompletableFuture.failedFuture(new IOException())
                     : CompletableFuture.completedFuture(reply);
         });
         ShardLane lane = new ShardLane(0, network, LONG);
-        Stream.generate(() -> lane.submit(ADD, RequestTerms.within(LONG)))
+        Stream.generate(() -> lane.submit(ADD, RequestContext.within(LONG)))
                 .limit(2000)
                 .toList()
                 .forEach(CompletableFuture::join);
@@ -65,9 +64,9 @@ class ShardLaneTest {
         shard.apply(new ShardCommand.Prepare(1, List.of(0, 1), add));
         CompletableFuture<Boolean> open = new CompletableFuture<>();
         ShardLane lane = new ShardLane(
-                0, new Network(parcel -> open.thenApply(_ -> new PeerReply.Answered(shard.apply(parcel)))), LONG);
+                0, new Network(batch -> open.thenApply(_ -> new PeerReply.Answered(shard.apply(batch)))), LONG);
         var answers = Stream.of(ADD, new ShardCommand.Finish(1, true), new ShardCommand.Prepare(2, List.of(0, 1), add))
-                .map(command -> lane.submit(command, RequestTerms.within(LONG)))
+                .map(command -> lane.submit(command, RequestContext.within(LONG)))
                 .toList();
         open.complete(true);
         answers.forEach(CompletableFuture::join);
@@ -80,13 +79,13 @@ class ShardLaneTest {
         SteppedShard shard = new SteppedShard(1000);
         ShardLane lane = new ShardLane(
                 0,
-                new Network(parcel -> CompletableFuture.completedFuture(new PeerReply.Answered(shard.apply(parcel)))),
+                new Network(batch -> CompletableFuture.completedFuture(new PeerReply.Answered(shard.apply(batch)))),
                 LONG);
-        lane.submit(new ShardCommand.Restore(1, new RestoreStep.Close(true)), RequestTerms.within(LONG))
+        lane.submit(new ShardCommand.Restore(1, new RestoreStep.Close(true)), RequestContext.within(LONG))
                 .join();
         for (int retry = 0; retry < 2; retry++) {
             long began = System.nanoTime();
-            Throwable failure = lane.submit(ADD, RequestTerms.within(LONG))
+            Throwable failure = lane.submit(ADD, RequestContext.within(LONG))
                     .handle((_, thrown) -> thrown)
                     .join();
             assertTrue(Duration.ofNanos(System.nanoTime() - began).toMillis() >= 250);
@@ -100,7 +99,7 @@ class ShardLaneTest {
     void onlyAWriteThatWasSentHasAnUnknownOutcomeAndTheQueueIsBounded() {
         ShardLane lane = new ShardLane(0, new Network(_ -> new CompletableFuture<>()), LONG);
         ShardCommand heavy = new ShardCommand.Run(List.of(new LedgerStep.Put("k", Bytes.of(new byte[1 << 18]))));
-        var answers = Stream.generate(() -> lane.submit(heavy, RequestTerms.within(LONG)))
+        var answers = Stream.generate(() -> lane.submit(heavy, RequestContext.within(LONG)))
                 .limit(200)
                 .toList();
         lane.close();

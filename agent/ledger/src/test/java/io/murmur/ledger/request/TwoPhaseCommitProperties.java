@@ -81,12 +81,12 @@ class TwoPhaseCommitProperties {
 
         CompletableFuture<LedgerResult> start(Function<String, LedgerStep> step) {
             return new TwoPhaseCommit(
-                            this, 3, KEYS.stream().map(step).toList(), new RequestTerms(0, ""), random::nextLong)
+                            this, 3, KEYS.stream().map(step).toList(), new RequestContext(0, ""), random::nextLong)
                     .run();
         }
 
         @Override
-        public CompletableFuture<ShardAnswer> submit(int shard, ShardCommand command, RequestTerms terms) {
+        public CompletableFuture<ShardAnswer> submit(int shard, ShardCommand command, RequestContext terms) {
             underWay.add(new Sent(shard, command, new CompletableFuture<>()));
             return underWay.getLast().answer;
         }

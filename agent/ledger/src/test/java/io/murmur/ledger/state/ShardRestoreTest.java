@@ -69,14 +69,14 @@ class ShardRestoreTest {
 
     @Test
     void aRetryAfterAnErasureIsNotAppliedAgain() {
-        CommandBatch parcel =
+        CommandBatch batch =
                 new CommandBatch(9, 1, List.of(new ShardCommand.Run(List.of(new LedgerStep.Add("n", 1)))), List.of());
-        shard.apply(parcel);
+        shard.apply(batch);
         shard.state.forget(shard.state.position(), shard.state.nowMillis());
 
         assertEquals(
                 LedgerException.Reason.OUTCOME_UNKNOWN,
-                assertInstanceOf(ShardAnswer.Failed.class, shard.apply(parcel).getFirst())
+                assertInstanceOf(ShardAnswer.Failed.class, shard.apply(batch).getFirst())
                         .reason());
         assertEquals(1, shard.counter("n"));
     }

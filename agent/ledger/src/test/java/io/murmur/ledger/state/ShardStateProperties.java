@@ -28,13 +28,13 @@ class ShardStateProperties {
         ShardState shaken = new ShardState(List.of(), 600, List.of());
         List<CommandBatch> sent = new ArrayList<>();
         for (int i = 0; i < 150; i++) {
-            CommandBatch parcel = new CommandBatch(random.nextInt(3), i, List.of(command(random, plain, i)), List.of());
-            sent.add(parcel);
+            CommandBatch batch = new CommandBatch(random.nextInt(3), i, List.of(command(random, plain, i)), List.of());
+            sent.add(batch);
             long term = 1L + i / 50;
-            var expected = plain.apply(new LogBatch(i, term, 100L * i, List.of(parcel)), term)
+            var expected = plain.apply(new LogBatch(i, term, 100L * i, List.of(batch)), term)
                     .getFirst();
             var repeated =
-                    new LogBatch(i, term, 100L * i, List.of(parcel, sent.get(random.nextInt(sent.size())), parcel));
+                    new LogBatch(i, term, 100L * i, List.of(batch, sent.get(random.nextInt(sent.size())), batch));
             assertEquals(
                     expected,
                     shaken.apply(LogBatch.FORMAT.decode(LogBatch.FORMAT.encode(repeated)), term)

@@ -41,7 +41,7 @@ class ShardStateTest {
         assertTrue(shard.acquires(holder));
         assertFalse(shard.acquires(early));
         shard.apply(new ShardCommand.Release("l", holder));
-        for (long waited = 0; waited <= LockTable.PLACE_MILLIS; waited += 1000) {
+        for (long waited = 0; waited <= LockTable.WAITER_TIMEOUT_MILLIS; waited += 1000) {
             assertFalse(shard.acquires(late));
             shard.pass(1000);
         }

@@ -25,8 +25,8 @@ public final class SteppedShard {
                 .getFirst();
     }
 
-    public synchronized List<ShardAnswer> apply(CommandBatch parcel) {
-        return state.apply(new LogBatch(0, term, millis, List.of(parcel)), term).getFirst();
+    public synchronized List<ShardAnswer> apply(CommandBatch batch) {
+        return state.apply(new LogBatch(0, term, millis, List.of(batch)), term).getFirst();
     }
 
     public synchronized LedgerResult run(LedgerStep... steps) {

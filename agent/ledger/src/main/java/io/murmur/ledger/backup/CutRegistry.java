@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** A leader's side of a {@link LedgerCut}: delays responses during the cut, and retains the copied rows for readers. */
-final class CutKeeper {
+final class CutRegistry {
     /** The longest that a crashed reader can delay responses. */
     private static final long HOLD_MILLIS = 2000;
 
@@ -50,7 +50,7 @@ final class CutKeeper {
                     LedgerException.Reason.BUSY, CUTS_MAX + " readers have a snapshot of shard " + leader.shard());
         }
         long term = leader.group().term();
-        if (!leader.group().isLedHere()) {
+        if (!leader.group().isLeader()) {
             throw AdminLinks.unavailable("shard " + leader.shard() + " has changed its leader");
         }
         CompletableFuture<Boolean> hold =

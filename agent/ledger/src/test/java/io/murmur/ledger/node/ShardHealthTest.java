@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class ShardCensusTest {
+class ShardHealthTest {
     private static final LedgerPeer A = new LedgerPeer("a~1", "");
     private static final LedgerPeer B = new LedgerPeer("b~1", "");
     private static final LedgerPeer C = new LedgerPeer("c~1", "");
@@ -28,7 +28,7 @@ class ShardCensusTest {
     }
 
     private static String trouble(PeerReply a, PeerReply b, PeerReply c) {
-        ShardCensus census = new ShardCensus(0, 3, Map.of(A, a, B, b, C, c));
+        ShardHealth census = new ShardHealth(0, 3, Map.of(A, a, B, b, C, c));
         return census.trouble(census.commitIndex()).map(LedgerTrouble::message).orElse("");
     }
 

@@ -6,20 +6,20 @@ import java.io.IOException;
 import java.util.List;
 
 /** Reopens this agent's connections when the swarm's keys change, so that none depends on a removed key. */
-final class KeyFollower {
+final class KeyRotationWatcher {
     private final NodeContext node;
     private final RaftHost host;
     private final SwarmTls tls;
     private List<String> keys;
 
-    KeyFollower(NodeContext node, RaftHost host, SwarmTls tls) {
+    KeyRotationWatcher(NodeContext node, RaftHost host, SwarmTls tls) {
         this.node = node;
         this.host = host;
         this.tls = tls;
         this.keys = tls.refresh();
     }
 
-    void look() throws IOException {
+    void poll() throws IOException {
         List<String> before = keys;
         keys = tls.refresh();
         if (!before.isEmpty() && !(keys.containsAll(before) && keys.getFirst().equals(before.getFirst()))) {

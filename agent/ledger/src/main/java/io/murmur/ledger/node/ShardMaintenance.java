@@ -4,7 +4,7 @@ import io.murmur.ledger.api.LedgerEvent;
 import io.murmur.ledger.api.LedgerRoot;
 import io.murmur.ledger.api.LedgerSession;
 import io.murmur.ledger.raft.ShardReplica;
-import io.murmur.ledger.request.RequestTerms;
+import io.murmur.ledger.request.RequestContext;
 import io.murmur.ledger.request.ShardCalls;
 import io.murmur.ledger.request.TwoPhaseCommit;
 import io.murmur.ledger.state.KeyTree;
@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * A leader's background work: advances the clock that expires sessions, resolves abandoned transactions, and publishes
  * the Merkle root.
  */
-final class ShardKeeper {
+final class ShardMaintenance {
 
     /** A transaction that has been open for this long counts as abandoned. */
     private static final long ABANDONED_MILLIS = 2000;
@@ -32,19 +32,19 @@ final class ShardKeeper {
     private long rootedPosition = -1;
     private long nextRootNanos = System.nanoTime();
 
-    ShardKeeper(NodeContext node, ReplicaSlot slot, ShardCalls calls) {
+    ShardMaintenance(NodeContext node, ReplicaSlot slot, ShardCalls calls) {
         this.node = node;
         this.slot = slot;
         this.calls = calls;
     }
 
-    void tend() {
+    void tick() {
         slot.leading().ifPresent(replica -> {
             List<LedgerSession> sessions = replica.read(ShardState::sessions);
             List<OpenTransaction> open = replica.read(ShardState::transactions);
-            RequestTerms terms = RequestTerms.within(Duration.ofSeconds(1));
+            RequestContext context = RequestContext.within(Duration.ofSeconds(1));
             if (!sessions.isEmpty() || !open.isEmpty()) {
-                var _ = calls.mark(slot.shard(), terms);
+                var _ = calls.mark(slot.shard(), context);
             }
             long now = replica.read(ShardState::nowMillis);
             open.stream()
@@ -64,7 +64,7 @@ final class ShardKeeper {
     /**
      * Publishes the root if it has changed. Hashing is limited to a tenth of the time, so roots are rarer under load.
      */
-    void tellRoot() {
+    void publishRoot() {
         Optional<ShardReplica> leading = slot.leading();
         if (leading.isEmpty()) {
             slot.replica().ifPresent(ShardReplica::dropTree);

@@ -16,7 +16,7 @@ import io.murmur.ledger.state.ShardState;
 import java.util.List;
 
 /** Connects backups, restores and erasures to this agent's replicas and to the other agents. */
-final class AdminDesk implements AdminLinks.Agents {
+final class AdminService implements AdminLinks.Agents {
     private final NodeContext node;
     private final Charter charter;
     private final List<ReplicaSlot> slots;
@@ -24,7 +24,7 @@ final class AdminDesk implements AdminLinks.Agents {
     private final LedgerAdmin admin;
     private final List<ReplicaAdmin> replicas;
 
-    AdminDesk(
+    AdminService(
             NodeContext node,
             Charter charter,
             List<ReplicaSlot> slots,
@@ -64,25 +64,25 @@ final class AdminDesk implements AdminLinks.Agents {
     }
 
     @Override
-    public PeerReply ask(LedgerPeer peer, int shard, AdminRequest request) {
+    public PeerReply call(LedgerPeer peer, int shard, AdminRequest request) {
         PeerRequest.Body body = new PeerRequest.Admin(request);
         return peer.id().equals(node.self().id())
-                ? handler.answer(new PeerRequest(peer.id(), charter.ledger(), shard, body))
+                ? handler.handle(new PeerRequest(peer.id(), charter.ledger(), shard, body))
                         .join()
-                : node.ask(peer, shard, body);
+                : node.call(peer, shard, body);
     }
 
     @Override
     public List<LedgerPeer> alive() {
-        return node.cards()
+        return node.agents()
                 .alive()
-                .filter(card -> card.ledger().equals(charter.ledger()))
+                .filter(agent -> agent.ledger().equals(charter.ledger()))
                 .map(AgentCard::peer)
                 .toList();
     }
 
     @Override
     public List<LedgerPeer> holders(int shard) {
-        return node.cards().holders(charter.ledger(), shard);
+        return node.agents().holders(charter.ledger(), shard);
     }
 }

@@ -15,10 +15,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The member records of all agents, as last read from the swarm. */
-final class CardTable {
+final class AgentTable {
 
     /** A member record, and when its agent last became alive or dead. */
-    record Seen(AgentCard card, Bytes encoded, boolean alive, long sinceNanos) {
+    record Seen(AgentCard member, Bytes encoded, boolean alive, long sinceNanos) {
         Duration age() {
             return Duration.ofNanos(System.nanoTime() - sinceNanos);
         }
@@ -41,7 +41,7 @@ final class CardTable {
     private long announcedNanos;
 
     /** Creates a table. An agent that disappears from the swarm is retained as dead for {@code retention}. */
-    CardTable(LedgerSwarm swarm, Duration retention) {
+    AgentTable(LedgerSwarm swarm, Duration retention) {
         this.swarm = swarm;
         this.retention = retention;
     }
@@ -63,9 +63,9 @@ final class CardTable {
         }
         byName.forEach((name, old) -> {
             if (old.alive || old.age().compareTo(retention) < 0) {
-                next.putIfAbsent(name, new Seen(old.card, old.encoded, false, old.alive ? now : old.sinceNanos));
+                next.putIfAbsent(name, new Seen(old.member, old.encoded, false, old.alive ? now : old.sinceNanos));
             } else if (!next.containsKey(name)) {
-                rememberAddress(old.card.peer());
+                rememberAddress(old.member.peer());
             }
         });
         if (!byName.keySet().containsAll(next.keySet())) {
@@ -78,7 +78,7 @@ final class CardTable {
         Seen old = byName.get(agent.name());
         try {
             AgentCard card = old != null && old.encoded.equals(agent.card())
-                    ? old.card
+                    ? old.member
                     : AgentCard.FORMAT.decode(agent.card().toArray());
             long since = old != null && old.alive == agent.alive() ? old.sinceNanos : now;
             return Optional.of(new Seen(card, agent.card(), agent.alive(), since))
@@ -98,8 +98,8 @@ final class CardTable {
     /** Returns a member with its latest advertised address, or unchanged if none is known. */
     LedgerPeer locate(LedgerPeer peer) {
         Seen seen = byName.get(peer.name());
-        if (seen != null && seen.card.peer().equals(peer)) {
-            return seen.card.peer();
+        if (seen != null && seen.member.peer().equals(peer)) {
+            return seen.member.peer();
         }
         synchronized (this) {
             return forgotten.getOrDefault(peer.id(), peer);
@@ -115,20 +115,20 @@ final class CardTable {
     }
 
     Stream<AgentCard> alive() {
-        return all().stream().filter(Seen::alive).map(Seen::card);
+        return all().stream().filter(Seen::alive).map(Seen::member);
     }
 
     /** Returns the agents that advertise a replica of a shard. Includes dead ones, because gossip may be wrong. */
     List<LedgerPeer> holders(String ledger, int shard) {
         return all().stream()
-                .map(Seen::card)
+                .map(Seen::member)
                 .filter(card -> card.ledger().equals(ledger) && card.shards().contains(shard))
                 .map(AgentCard::peer)
                 .toList();
     }
 
     /** Returns the time since a new agent last appeared. */
-    Duration calm() {
+    Duration sinceLastJoin() {
         return Duration.ofNanos(System.nanoTime() - changedNanos);
     }
 }

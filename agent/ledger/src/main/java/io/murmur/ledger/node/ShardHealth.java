@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param replicas how many members the shard should have
  * @param replies by agent: {@code Inspected}, {@code Elsewhere} from release 0.2, or {@code Declined}
  */
-record ShardCensus(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) {
+record ShardHealth(int shard, int replicas, Map<LedgerPeer, PeerReply> replies) {
 
     /** Returns the agent that claims to lead. If several do, it is the one with the highest term. */
     Optional<LedgerPeer> leader() {

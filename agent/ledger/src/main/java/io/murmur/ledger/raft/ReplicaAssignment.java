@@ -7,7 +7,7 @@ package io.murmur.ledger.raft;
  * <p>The agent may have been a member before, and has then lost its votes and entries. All of those predate the
  * assignment, so the replica ignores older terms, and votes only for logs that reach this index.
  */
-public record ShardSeat(int shard, long term, long index) {
+public record ReplicaAssignment(int shard, long term, long index) {
 
     boolean mayFollow(long leaderTerm) {
         return leaderTerm >= term;

@@ -9,11 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** The current troubles. Each is raised and cleared by one source, and emits an event when first raised. */
-final class TroubleBoard {
+final class TroubleRegistry {
     private final Map<String, LedgerTrouble> present = new ConcurrentHashMap<>();
     private final Consumer<LedgerEvent> events;
 
-    TroubleBoard(Consumer<LedgerEvent> events) {
+    TroubleRegistry(Consumer<LedgerEvent> events) {
         this.events = events;
     }
 

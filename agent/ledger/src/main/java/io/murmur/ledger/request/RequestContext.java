@@ -8,13 +8,13 @@ import java.time.Duration;
  * @param endNanos the deadline, by {@link System#nanoTime}
  * @param trace a {@code traceparent}, or empty
  */
-public record RequestTerms(long endNanos, String trace) {
+public record RequestContext(long endNanos, String trace) {
 
-    public static RequestTerms within(Duration time) {
-        return new RequestTerms(System.nanoTime() + time.toNanos(), "");
+    public static RequestContext within(Duration time) {
+        return new RequestContext(System.nanoTime() + time.toNanos(), "");
     }
 
-    boolean isOver() {
+    boolean isExpired() {
         return System.nanoTime() - endNanos >= 0;
     }
 }
