@@ -64,8 +64,8 @@ public final class SwarmTls {
 
     private GrpcTlsConfig config() {
         return GrpcTlsConfig.newBuilder()
-                .setKeyManager(new SwarmKeyManager())
-                .setTrustManager(new SwarmTrustManager())
+                .setKeyManager(new CertificateSource())
+                .setTrustManager(new CertificateVerifier())
                 .setMutualTls(true)
                 .setProtocols("TLSv1.3")
                 .setSslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
@@ -100,7 +100,7 @@ public final class SwarmTls {
         return current().stream().filter(each -> each.alias().equals(alias)).findAny();
     }
 
-    private final class SwarmKeyManager extends X509ExtendedKeyManager {
+    private final class CertificateSource extends X509ExtendedKeyManager {
         @Override
         public String chooseEngineClientAlias(String[] types, Principal[] issuers, SSLEngine engine) {
             return current().getFirst().alias();
@@ -142,7 +142,7 @@ public final class SwarmTls {
         }
     }
 
-    private final class SwarmTrustManager extends X509ExtendedTrustManager {
+    private final class CertificateVerifier extends X509ExtendedTrustManager {
         private void check(X509Certificate[] chain) throws CertificateException {
 
             if (chain.length == 0 || find(DerivedCertificate.aliasOf(chain[0])).isEmpty()) {
