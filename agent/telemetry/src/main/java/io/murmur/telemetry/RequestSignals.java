@@ -5,7 +5,6 @@ import io.murmur.schema.MurmurAttributes;
 import io.murmur.schema.MurmurMetrics;
 import io.murmur.schema.MurmurSpans;
 import io.murmur.telemetry.export.Pipeline;
-import io.murmur.telemetry.metric.EmptyHistograms;
 import io.murmur.telemetry.metric.EmptyHistograms.Placeholder;
 import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.FollowSettings;
@@ -63,12 +62,6 @@ public final class RequestSignals {
     private final SpanPolicy followed;
     private final TokenBucket bucket;
 
-    /** Creates the instrumentation with the full metric set. */
-    public RequestSignals(
-            OpenTelemetry openTelemetry, Telemetry telemetry, long agent, SpanPolicy policy, FollowSettings following) {
-        this(openTelemetry, new EmptyHistograms(), MetricSet.ALL, telemetry, agent, policy, following);
-    }
-
     /**
      * Creates the instrumentation.
      *
@@ -83,24 +76,15 @@ public final class RequestSignals {
             long agent,
             SpanPolicy policy,
             FollowSettings following) {
-        this(pipeline.openTelemetry(), pipeline.emptyHistograms(), set, telemetry, agent, policy, following);
-    }
-
-    private RequestSignals(
-            OpenTelemetry openTelemetry,
-            EmptyHistograms emptyHistograms,
-            MetricSet set,
-            Telemetry telemetry,
-            long agent,
-            SpanPolicy policy,
-            FollowSettings following) {
+        OpenTelemetry openTelemetry = pipeline.openTelemetry();
         this.set = set;
         this.placeholder = set == MetricSet.ALL
                 ? null
-                : emptyHistograms.register(
-                        MurmurMetrics.HTTP_SERVER_REQUEST_DURATION,
-                        metricAttributes(attributes(OTHER, null)),
-                        List.of());
+                : pipeline.emptyHistograms()
+                        .register(
+                                MurmurMetrics.HTTP_SERVER_REQUEST_DURATION,
+                                metricAttributes(attributes(OTHER, null)),
+                                List.of());
         Meter meter = Instrumentation.meter(openTelemetry);
         this.durations = MurmurMetrics.httpServerRequestDuration(meter)
                 .setExplicitBucketBoundariesAdvice(set == MetricSet.ALL ? SECONDS : List.of())

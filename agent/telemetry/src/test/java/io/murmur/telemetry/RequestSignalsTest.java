@@ -10,6 +10,8 @@ import io.murmur.protocol.wire.CreationContext;
 import io.murmur.schema.MurmurAttributes;
 import io.murmur.telemetry.RequestSignals.Headers;
 import io.murmur.telemetry.RequestSignals.Request;
+import io.murmur.telemetry.export.Pipeline;
+import io.murmur.telemetry.metric.MetricSet;
 import io.murmur.telemetry.trace.DerivedIds;
 import io.murmur.telemetry.trace.FollowSettings;
 import io.murmur.telemetry.trace.SpanPolicy;
@@ -58,7 +60,8 @@ class RequestSignalsTest {
     }
 
     private RequestSignals signals(SpanPolicy policy, FollowSettings following) {
-        return new RequestSignals(sdk, Telemetry.of(sdk, policy, following, 1), 7, policy, following);
+        return new RequestSignals(
+                Pipeline.of(sdk), MetricSet.ALL, Telemetry.of(sdk, policy, following, 1), 7, policy, following);
     }
 
     @Test
