@@ -23,7 +23,6 @@ import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.wire.DatagramReader;
-import io.murmur.protocol.wire.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -204,7 +203,7 @@ final class TreeProtocol {
         }
         Member sender = local.roster().find(datagram.sender());
         if (!answers && sender != null && sender.status() != Status.LEFT) {
-            reply.say(new Message.Extension(TreeCodec.write(new TreeMessage.Inquiry(local.group()))));
+            reply.say(TreeCodec.wrap(new TreeMessage.Inquiry(local.group())));
         }
     }
 
@@ -229,30 +228,24 @@ final class TreeProtocol {
     }
 
     private ReshapeOrders orders() {
-        ReshapeOrders known = orders;
-        if (known == null) {
-            known = new ReshapeOrders(local, settings, groups, moves, summaries);
-            orders = known;
+        if (orders == null) {
+            orders = new ReshapeOrders(local, settings, groups, moves, summaries);
         }
-        return known;
+        return orders;
     }
 
     private LeaderDuties duties() {
-        LeaderDuties known = duties;
-        if (known == null) {
-            known = new LeaderDuties(local, settings, groups, sync.leaderDirectory(), summaries, orders());
-            duties = known;
+        if (duties == null) {
+            duties = new LeaderDuties(local, settings, groups, sync.leaderDirectory(), summaries, orders());
         }
-        return known;
+        return duties;
     }
 
     private TreeMerge merge() {
-        TreeMerge known = merge;
-        if (known == null) {
-            known = new TreeMerge(local, settings, groups, orders(), moves.seeds(), reports);
-            merge = known;
+        if (merge == null) {
+            merge = new TreeMerge(local, settings, groups, orders(), moves.seeds(), reports);
         }
-        return known;
+        return merge;
     }
 
     /** Returns up to which level this agent hears of leaders, or -1 if of none. */
@@ -272,11 +265,9 @@ final class TreeProtocol {
 
     /** Returns what counts the swarm. */
     SwarmCount counting() {
-        SwarmCount known = counting;
-        if (known == null) {
-            known = new SwarmCount(local, settings, groups, summaries);
-            counting = known;
+        if (counting == null) {
+            counting = new SwarmCount(local, settings, groups, summaries);
         }
-        return known;
+        return counting;
     }
 }

@@ -202,7 +202,7 @@ public final class LocalGroup implements ElectionHost {
 
     private void name(List<Contact> members, DatagramWriter datagram) {
         if (!members.isEmpty()) {
-            datagram.write(new Message.Extension(TreeCodec.write(new TreeMessage.Roll(group, members))));
+            datagram.write(TreeCodec.wrap(new TreeMessage.Roll(group, members)));
         }
     }
 

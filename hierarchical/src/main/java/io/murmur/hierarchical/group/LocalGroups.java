@@ -125,12 +125,10 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     }
 
     private FormerGroups former() {
-        FormerGroups known = former;
-        if (known == null) {
-            known = new FormerGroups();
-            former = known;
+        if (former == null) {
+            former = new FormerGroups();
         }
-        return known;
+        return former;
     }
 
     // --- the groups it is a member of ------------------------------------------------------------------------------

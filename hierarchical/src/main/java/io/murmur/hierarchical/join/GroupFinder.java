@@ -124,7 +124,7 @@ public final class GroupFinder {
             askedNanos = local.nowNanos();
         }
         TreeMessage seek = new TreeMessage.Seek(groups.self(), local.self().zone());
-        local.send(guide, new Message.Extension(TreeCodec.write(seek)));
+        local.send(guide, TreeCodec.wrap(seek));
     }
 
     /** Takes an answer that names agents to ask. Returns false if this agent did not ask the sender. */
@@ -203,7 +203,7 @@ public final class GroupFinder {
 
     /** Answers an agent that looks for a group. */
     public void asked(TreeMessage.Seek seek, Reply reply) {
-        reply.say(new Message.Extension(TreeCodec.write(offers(seek.zone(), hasRoom()))));
+        reply.say(TreeCodec.wrap(offers(seek.zone(), hasRoom())));
     }
 
     /**
@@ -218,7 +218,7 @@ public final class GroupFinder {
         if (elsewhere.contacts().isEmpty()) {
             return false;
         }
-        reply.say(new Message.Extension(TreeCodec.write(elsewhere)));
+        reply.say(TreeCodec.wrap(elsewhere));
         local.observe(new TreeEvent.Referred(elsewhere.contacts().size()));
         return true;
     }

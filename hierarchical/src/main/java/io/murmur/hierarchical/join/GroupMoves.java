@@ -61,12 +61,10 @@ public final class GroupMoves {
 
     /** Returns what finds a group, for this agent and for those that ask it. */
     public GroupFinder finder() {
-        GroupFinder known = finder;
-        if (known == null) {
-            known = new GroupFinder(local, groups, settings.formation(), this);
-            finder = known;
+        if (finder == null) {
+            finder = new GroupFinder(local, groups, settings.formation(), this);
         }
-        return known;
+        return finder;
     }
 
     /** Replaces the seeds. */
@@ -252,7 +250,7 @@ public final class GroupMoves {
 
     /** Answers that this agent is no member of a group. */
     public void deny(long group, Reply reply) {
-        reply.say(new Message.Extension(TreeCodec.write(new TreeMessage.Left(group))));
+        reply.say(TreeCodec.wrap(new TreeMessage.Left(group)));
     }
 
     /** Takes the word of a member that it has left, since its farewell was lost. Returns why it is refused, or null. */

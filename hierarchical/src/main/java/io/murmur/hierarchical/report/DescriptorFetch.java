@@ -48,7 +48,7 @@ final class DescriptorFetch {
     void seek(TreeMessage.Index index, List<Descriptor> held, List<Long> lacking, Reply leader) {
         awaited = List.copyOf(lacking);
         Message.Extension question =
-                new Message.Extension(TreeCodec.write(new TreeMessage.Lookup(index.level(), index.unit(), lacking)));
+                TreeCodec.wrap(new TreeMessage.Lookup(index.level(), index.unit(), lacking));
         Contact fellow = held.size() < FELLOWS_MIN || local.random().nextInt(LEADER_TURN) == 0
                 ? null
                 : held.get(local.random().nextInt(held.size())).node(0);
@@ -74,8 +74,7 @@ final class DescriptorFetch {
         for (int from = 0; from < wanted.size() && answers.take(); ) {
             int count = TreeCodec.fitting(wanted, from);
             List<Descriptor> some = wanted.subList(from, from + count);
-            reply.say(new Message.Extension(
-                    TreeCodec.write(new TreeMessage.Listing(lookup.level(), lookup.unit(), some))));
+            reply.say(TreeCodec.wrap(new TreeMessage.Listing(lookup.level(), lookup.unit(), some)));
             from += count;
         }
     }

@@ -71,7 +71,7 @@ public final class DirectorySync {
             Descriptor unit = tree.unit(level);
             if (unit != null) {
                 TreeMessage told = new TreeMessage.Above(tree.top(), reach, whole, unit);
-                above.add(new Message.Extension(TreeCodec.write(told)));
+                above.add(TreeCodec.wrap(told));
             }
         }
         return above;
@@ -132,7 +132,7 @@ public final class DirectorySync {
             tree = tree.with(groups.shared(unit));
         } else if (above.reach() < unit.level() && known.isAfter(unit)) {
             TreeMessage later = new TreeMessage.Above(above.height(), above.reach(), above.whole(), known);
-            reply.say(new Message.Extension(TreeCodec.write(later)));
+            reply.say(TreeCodec.wrap(later));
         }
         groups.tree(tree.top() > above.height() ? tree.upTo(above.height()) : tree);
         if (membership != null) {
@@ -197,20 +197,16 @@ public final class DirectorySync {
 
     /** Returns what this agent keeps and tells as a leader. */
     public LeaderDirectory leaderDirectory() {
-        LeaderDirectory known = leaderDirectory;
-        if (known == null) {
-            known = new LeaderDirectory(local, groups, settings, this);
-            leaderDirectory = known;
+        if (leaderDirectory == null) {
+            leaderDirectory = new LeaderDirectory(local, groups, settings, this);
         }
-        return known;
+        return leaderDirectory;
     }
 
     private DescriptorFetch fetch() {
-        DescriptorFetch known = fetch;
-        if (known == null) {
-            known = new DescriptorFetch(local, groups, settings);
-            fetch = known;
+        if (fetch == null) {
+            fetch = new DescriptorFetch(local, groups, settings);
         }
-        return known;
+        return fetch;
     }
 }

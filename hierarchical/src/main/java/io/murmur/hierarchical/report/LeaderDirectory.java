@@ -16,7 +16,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Zone;
-import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -212,9 +211,9 @@ public final class LeaderDirectory {
         for (int level = Math.max(1, from); level <= directories.entitled(from, member); level++) {
             Directory directory = groups.tree().directory(level);
             if (directory != null) {
-                say(reply, new TreeMessage.Index(level, directory.unit(), fingerprints(directory)));
+                reply.say(TreeCodec.wrap(new TreeMessage.Index(level, directory.unit(), fingerprints(directory))));
                 if (!directory.absent().isEmpty()) {
-                    say(reply, new TreeMessage.Absent(level, directory.unit(), directory.absent()));
+                    reply.say(TreeCodec.wrap(new TreeMessage.Absent(level, directory.unit(), directory.absent())));
                 }
             }
         }
@@ -226,9 +225,5 @@ public final class LeaderDirectory {
             fingerprints.add(directory.at(i).fingerprint());
         }
         return fingerprints;
-    }
-
-    private static void say(Reply reply, TreeMessage message) {
-        reply.say(new Message.Extension(TreeCodec.write(message)));
     }
 }

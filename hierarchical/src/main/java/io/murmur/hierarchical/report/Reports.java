@@ -12,7 +12,6 @@ import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.roster.Member;
-import io.murmur.protocol.wire.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +99,7 @@ public final class Reports {
                 summary,
                 sync.chain(membership.level(), reach, whole),
                 sync.digest(membership.level(), local.id()));
-        local.send(leader.address(), new Message.Extension(TreeCodec.write(report)));
+        local.send(leader.address(), TreeCodec.wrap(report));
     }
 
     /** Returns the group that was split to become the one that this agent leads below a level, or 0. */

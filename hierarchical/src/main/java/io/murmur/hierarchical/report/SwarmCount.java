@@ -15,7 +15,6 @@ import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.host.Timer;
-import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -120,7 +119,7 @@ public final class SwarmCount {
 
     private void ask(int number, Question question, Contact node) {
         question.asked.add(node.id());
-        local.send(node.address(), new Message.Extension(TreeCodec.write(new TreeMessage.Count(number))));
+        local.send(node.address(), TreeCodec.wrap(new TreeMessage.Count(number)));
     }
 
     /** Returns the agent to ask at a level: the unit's leader, or any of its nodes. Null if there is no other agent. */
@@ -196,11 +195,11 @@ public final class SwarmCount {
         LocalGroup highest = groups.at(groups.highest());
         Contact leader = highest == null ? null : highest.leader();
         if (leader != null) {
-            reply.say(new Message.Extension(TreeCodec.write(new TreeMessage.Pointer(count.number(), leader))));
+            reply.say(TreeCodec.wrap(new TreeMessage.Pointer(count.number(), leader)));
         }
         if (own != null) {
             TreeMessage answer = new TreeMessage.Counted(count.number(), own.height(), own.reach(), own.summary());
-            reply.say(new Message.Extension(TreeCodec.write(answer)));
+            reply.say(TreeCodec.wrap(answer));
         }
     }
 

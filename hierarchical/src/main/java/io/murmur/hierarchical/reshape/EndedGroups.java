@@ -4,7 +4,6 @@ import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.Reply;
-import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -77,7 +76,7 @@ final class EndedGroups {
             @Nullable List<TreeMessage> known = ended.get(followed.get(i));
             if (known != null) {
                 TreeMessage order = told(known, speaker);
-                reply.say(new Message.Extension(TreeCodec.write(order)));
+                reply.say(TreeCodec.wrap(order));
                 followed.addAll(successors(order));
             }
         }

@@ -16,7 +16,6 @@ import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
-import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -165,7 +164,7 @@ public final class LeaderDuties {
         if (leader != null) {
             TreeMessage order =
                     new TreeMessage.Merger(goes.group(), membership.election().term(), into);
-            local.send(leader.address(), new Message.Extension(TreeCodec.write(order)));
+            local.send(leader.address(), TreeCodec.wrap(order));
             summaries.reports(membership.level()).merge(goes.group(), local.nowNanos());
             leaderDirectory.remove(membership.level(), goes.group());
         }

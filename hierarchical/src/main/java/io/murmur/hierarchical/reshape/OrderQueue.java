@@ -7,7 +7,6 @@ import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
-import io.murmur.protocol.wire.Message;
 import java.util.ArrayDeque;
 
 /** The orders that an agent has yet to send. Some leave in every interval. */
@@ -49,7 +48,7 @@ final class OrderQueue {
 
     /** Sends one order. Returns false if the agent may not send now. */
     private boolean tell(Telling telling) {
-        return local.sendUrgent(telling.to().address(), new Message.Extension(TreeCodec.write(telling.message())));
+        return local.sendUrgent(telling.to().address(), TreeCodec.wrap(telling.message()));
     }
 
     /** Begins to send after the current input. */

@@ -17,7 +17,6 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Reply;
 import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.roster.Address;
-import io.murmur.protocol.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +80,7 @@ public final class TreeMerge {
         for (int i = 0; i < HAILS; i++) {
             Address to = next(i % 2 == 0);
             if (to != null) {
-                local.send(to, new Message.Extension(TreeCodec.write(hail(false))));
+                local.send(to, TreeCodec.wrap(hail(false)));
             }
         }
     }
@@ -197,7 +196,7 @@ public final class TreeMerge {
             meet(top, mine, hail);
         }
         if (!hail.answer() && !ledTree().isEmpty()) {
-            reply.say(new Message.Extension(TreeCodec.write(hail(true))));
+            reply.say(TreeCodec.wrap(hail(true)));
         }
     }
 

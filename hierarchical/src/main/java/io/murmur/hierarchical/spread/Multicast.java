@@ -19,9 +19,7 @@ import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 import java.util.Collection;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +47,7 @@ final class Multicast {
     private final Budget budget;
     private final int timer;
     private final LinkedHashSet<Long> done = new LinkedHashSet<>();
-    private final LinkedHashMap<Awaited, SpreadMessage.Carry> awaited = new LinkedHashMap<>();
+    private final LinkedHashSet<Awaited> awaited = new LinkedHashSet<>();
     /** Null while there is nothing to send or to wait for. */
     private @Nullable MulticastQueue queue;
     /** The number of the last job that was sent. */
@@ -198,9 +196,8 @@ final class Multicast {
         if (held != null && held.version() == offer.version()) {
             carryOn(held, HOPS_UNKNOWN, carry);
         } else {
-            Awaited entry = new Awaited(offer.key(), offer.version(), carry);
-            awaited.put(entry, carry);
-            trim(awaited.keySet(), AWAITED_MAX);
+            awaited.add(new Awaited(offer.key(), offer.version(), carry));
+            trim(awaited, AWAITED_MAX);
         }
     }
 
@@ -220,13 +217,12 @@ final class Multicast {
             return false;
         }
         boolean begun = false;
-        for (Iterator<Map.Entry<Awaited, SpreadMessage.Carry>> all =
-                        awaited.entrySet().iterator();
+        for (Iterator<Awaited> all = awaited.iterator();
                 all.hasNext(); ) {
-            Map.Entry<Awaited, SpreadMessage.Carry> each = all.next();
-            if (each.getKey().key() == entry.key().prefix() && each.getKey().version() == entry.version()) {
+            Awaited each = all.next();
+            if (each.key() == entry.key().prefix() && each.version() == entry.version()) {
                 all.remove();
-                carryOn(entry, hops, each.getValue());
+                carryOn(entry, hops, each.carry());
                 begun = true;
             }
         }
@@ -371,12 +367,10 @@ final class Multicast {
     }
 
     private MulticastQueue queue() {
-        MulticastQueue known = queue;
-        if (known == null) {
-            known = new MulticastQueue(local, settings, budget, numbered);
-            queue = known;
+        if (queue == null) {
+            queue = new MulticastQueue(local, settings, budget, numbered);
         }
-        return known;
+        return queue;
     }
 
     private void release(MulticastQueue idle) {

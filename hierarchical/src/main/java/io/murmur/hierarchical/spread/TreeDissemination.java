@@ -185,29 +185,23 @@ public final class TreeDissemination implements Dissemination {
     // --- its parts -------------------------------------------------------------------------------------------------
 
     private PendingOffers offered() {
-        PendingOffers known = offered;
-        if (known == null) {
-            known = new PendingOffers(local, intervalNanos / 2, TimerKinds.OFFERS);
-            offered = known;
+        if (offered == null) {
+            offered = new PendingOffers(local, intervalNanos / 2, TimerKinds.OFFERS);
         }
-        return known;
+        return offered;
     }
 
     private Announcements announcements() {
-        Announcements known = announcements;
-        if (known == null) {
-            known = new Announcements(local, settings, tree, budget, TimerKinds.ANNOUNCEMENTS);
-            announcements = known;
+        if (announcements == null) {
+            announcements = new Announcements(local, settings, tree, budget, TimerKinds.ANNOUNCEMENTS);
         }
-        return known;
+        return announcements;
     }
 
     private Multicast multicast() {
-        Multicast known = multicast;
-        if (known == null) {
-            known = new Multicast(local, settings, tree, budget, TimerKinds.MULTICAST);
-            multicast = known;
+        if (multicast == null) {
+            multicast = new Multicast(local, settings, tree, budget, TimerKinds.MULTICAST);
         }
-        return known;
+        return multicast;
     }
 }

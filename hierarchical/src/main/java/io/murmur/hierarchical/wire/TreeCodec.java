@@ -6,7 +6,8 @@ import io.murmur.hierarchical.tree.Side;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.wire.Bytes;
-import java.nio.BufferUnderflowException;
+import io.murmur.protocol.wire.Message;
+import io.murmur.protocol.wire.RecordReader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,11 @@ public final class TreeCodec {
         return Bytes.of(bytes);
     }
 
+    /** Returns the encoded message as an extension, ready to add to a datagram. */
+    public static Message.Extension wrap(TreeMessage message) {
+        return new Message.Extension(write(message));
+    }
+
     /** Returns enough bytes for a message. What agents say all the time gets little more than it needs. */
     private static int room(TreeMessage message) {
         return switch (message) {
@@ -176,70 +182,70 @@ public final class TreeCodec {
 
     /** Returns the message of these bytes, or null if they are none. */
     public static @Nullable TreeMessage read(Bytes bytes) {
-        ByteBuffer from = ByteBuffer.wrap(bytes.toArray());
+        RecordReader from = new RecordReader(bytes);
         try {
-            TreeMessage message = from.get() == Family.TREE ? message(from) : null;
-            return from.hasRemaining() ? null : message;
-        } catch (BufferUnderflowException | IllegalArgumentException flawed) {
+            TreeMessage message = from.u8() == Family.TREE ? message(from) : null;
+            return from.isWhole() ? message : null;
+        } catch (IllegalArgumentException invalid) {
             return null; // cut off, or out of a range that the values themselves check
         }
     }
 
-    private static @Nullable TreeMessage message(ByteBuffer from) {
-        return switch (from.get()) {
+    private static @Nullable TreeMessage message(RecordReader from) {
+        return switch (from.u8()) {
             case REPORT -> readReport(from);
             case ABOVE ->
                 new TreeMessage.Above(
-                        TreeParts.level(from), from.get(), TreeParts.flag(from), TreeParts.readDescriptor(from));
-            case INDEX -> new TreeMessage.Index(TreeParts.level(from), from.getLong(), TreeParts.readLongs(from));
-            case ABSENT -> new TreeMessage.Absent(TreeParts.level(from), from.getLong(), TreeParts.readAbsences(from));
-            case LOOKUP -> new TreeMessage.Lookup(TreeParts.level(from), from.getLong(), TreeParts.readLongs(from));
+                        TreeParts.level(from), (byte) from.u8(), TreeParts.flag(from), TreeParts.readDescriptor(from));
+            case INDEX -> new TreeMessage.Index(TreeParts.level(from), from.u64(), TreeParts.readLongs(from));
+            case ABSENT -> new TreeMessage.Absent(TreeParts.level(from), from.u64(), TreeParts.readAbsences(from));
+            case LOOKUP -> new TreeMessage.Lookup(TreeParts.level(from), from.u64(), TreeParts.readLongs(from));
             case LISTING ->
                 new TreeMessage.Listing(
                         TreeParts.level(from),
-                        from.getLong(),
-                        TreeParts.list(from, 255, () -> TreeParts.readDescriptor(from)));
+                        from.u64(),
+                        TreeParts.readDescriptors(from, 255));
             case FOUNDING -> readFounding(from);
-            case MERGER -> new TreeMessage.Merger(from.getLong(), from.getLong(), TreeParts.readDescriptor(from));
+            case MERGER -> new TreeMessage.Merger(from.u64(), from.u64(), TreeParts.readDescriptor(from));
             case REFERRAL ->
                 new TreeMessage.Referral(
-                        TreeParts.ranged(from.get(), Zone.LABEL_BYTES_MAX),
+                        TreeParts.count(from, Zone.LABEL_BYTES_MAX),
                         TreeParts.readContacts(from, TreeMessage.CONTACTS_MAX));
-            case INQUIRY -> new TreeMessage.Inquiry(from.getLong());
-            case LEFT -> new TreeMessage.Left(from.getLong());
-            case HAIL -> new TreeMessage.Hail(TreeParts.flag(from), from.getInt(), readChain(from));
-            case COUNT -> new TreeMessage.Count(from.getInt());
+            case INQUIRY -> new TreeMessage.Inquiry(from.u64());
+            case LEFT -> new TreeMessage.Left(from.u64());
+            case HAIL -> new TreeMessage.Hail(TreeParts.flag(from), from.u32(), TreeParts.readDescriptors(from, Descriptor.LEVEL_MAX + 1));
+            case COUNT -> new TreeMessage.Count(from.u32());
             case COUNTED ->
                 new TreeMessage.Counted(
-                        from.getInt(), TreeParts.level(from), TreeParts.level(from), TreeParts.readSummary(from));
-            case POINTER -> new TreeMessage.Pointer(from.getInt(), TreeParts.readContact(from));
-            case ROLL -> new TreeMessage.Roll(from.getLong(), TreeParts.readContacts(from, TreeMessage.ROLL_MAX));
+                        from.u32(), TreeParts.level(from), TreeParts.level(from), TreeParts.readSummary(from));
+            case POINTER -> new TreeMessage.Pointer(from.u32(), TreeParts.readContact(from));
+            case ROLL -> new TreeMessage.Roll(from.u64(), TreeParts.readContacts(from, TreeMessage.ROLL_MAX));
             case SEEK -> new TreeMessage.Seek(TreeParts.readContact(from), TreeParts.readZone(from));
             default -> null;
         };
     }
 
-    private static TreeMessage readReport(ByteBuffer from) {
+    private static TreeMessage readReport(RecordReader from) {
         int level = TreeParts.level(from);
-        long group = from.getLong();
-        long replaced = from.getLong();
+        long group = from.u64();
+        long replaced = from.u64();
         Summary summary = TreeParts.readSummary(from);
-        long chain = from.getLong();
-        long directories = from.getLong();
+        long chain = from.u64();
+        long directories = from.u64();
         Descriptor self = TreeParts.flag(from) ? TreeParts.readDescriptor(from) : null;
         return new TreeMessage.Report(level, group, replaced, self, summary, chain, directories);
     }
 
-    private static TreeMessage readFounding(ByteBuffer from) {
+    private static TreeMessage readFounding(RecordReader from) {
         int level = TreeParts.level(from);
-        long group = from.getLong();
-        long term = from.getLong();
+        long group = from.u64();
+        long term = from.u64();
         boolean upper = TreeParts.flag(from);
         Side side = new Side(TreeParts.readSite(from), upper);
         TreeMessage.Founding.Half half = readHalf(from);
         long[] founders = new long[TreeParts.count(from, TreeMessage.FOUNDERS_MAX)];
         for (int i = 0; i < founders.length; i++) {
-            founders[i] = from.getLong();
+            founders[i] = from.u64();
         }
         return new TreeMessage.Founding(
                 level,
@@ -253,11 +259,7 @@ public final class TreeCodec {
                 TreeParts.readContacts(from, TreeMessage.CONTACTS_MAX));
     }
 
-    private static TreeMessage.Founding.Half readHalf(ByteBuffer from) {
-        return new TreeMessage.Founding.Half(from.getLong(), TreeParts.readContacts(from, Descriptor.BRIEF_NODES));
-    }
-
-    private static List<Descriptor> readChain(ByteBuffer from) {
-        return TreeParts.list(from, Descriptor.LEVEL_MAX + 1, () -> TreeParts.readDescriptor(from));
+    private static TreeMessage.Founding.Half readHalf(RecordReader from) {
+        return new TreeMessage.Founding.Half(from.u64(), TreeParts.readContacts(from, Descriptor.BRIEF_NODES));
     }
 }

@@ -8,12 +8,11 @@ import io.murmur.hierarchical.tree.MissingGroup;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.roster.Zone;
+import io.murmur.protocol.wire.RecordReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Writes and reads the values in messages of the tree. Each value has exactly one encoding. Reading throws {@link
@@ -122,113 +121,89 @@ final class TreeParts {
 
     // --- reading ---------------------------------------------------------------------------------------------------
 
-    static Descriptor readDescriptor(ByteBuffer from) {
-        long group = from.getLong();
-        int level = from.get();
-        long term = from.getLong();
-        int number = from.getInt();
+    static Descriptor readDescriptor(RecordReader from) {
+        long group = from.u64();
+        int level = from.u8();
+        long term = from.u64();
+        int number = from.u32();
         List<Contact> nodes = readContacts(from, Descriptor.NODES_MAX);
         return new Descriptor(group, level, term, number, nodes, readZone(from));
     }
 
-    static Location readSite(ByteBuffer from) {
+    static Location readSite(RecordReader from) {
         Address address = readAddress(from);
         return new Location(readZone(from), address);
     }
 
-    static Zone readZone(ByteBuffer from) {
-        byte[] bytes = new byte[count(from, Zone.LABEL_BYTES_MAX)];
-        from.get(bytes);
+    static Zone readZone(RecordReader from) {
+        int length = count(from, Zone.LABEL_BYTES_MAX);
+        if (length == 0) {
+            return Zone.NONE;
+        }
+        byte[] bytes = from.bytes(length).toArray();
         String label = new String(bytes, StandardCharsets.UTF_8);
-        if (!Arrays.equals(bytes, label.getBytes(StandardCharsets.UTF_8))) {
-            throw new IllegalArgumentException("not the one UTF-8 form of a text");
+        from.check(Arrays.equals(bytes, label.getBytes(StandardCharsets.UTF_8)));
+        return new Zone(label);
+    }
+
+    static List<Contact> readContacts(RecordReader from, int max) {
+        return from.list(count(from, max), TreeParts::readContact);
+    }
+
+    static Contact readContact(RecordReader from) {
+        return new Contact(from.u64(), readAddress(from));
+    }
+
+    private static Address readAddress(RecordReader from) {
+        int length = from.u8();
+        if (length == IPV4) {
+            return new Address(0, (MAPPED << Integer.SIZE) | Integer.toUnsignedLong(from.u32()), from.u16());
         }
-        return label.isEmpty() ? Zone.NONE : new Zone(label);
-    }
-
-    static List<Contact> readContacts(ByteBuffer from, int max) {
-        return list(from, max, () -> readContact(from));
-    }
-
-    static Contact readContact(ByteBuffer from) {
-        return new Contact(from.getLong(), readAddress(from));
-    }
-
-    private static Address readAddress(ByteBuffer from) {
-        return switch (from.get()) {
-            case IPV4 ->
-                new Address(0, (MAPPED << Integer.SIZE) | Integer.toUnsignedLong(from.getInt()), readPort(from));
-            case IPV6 -> readIpv6(from);
-            default -> throw new IllegalArgumentException("neither IPv4 nor IPv6");
-        };
-    }
-
-    private static Address readIpv6(ByteBuffer from) {
-        Address address = new Address(from.getLong(), from.getLong(), readPort(from));
-        if (isMapped(address)) {
-            throw new IllegalArgumentException("an IPv4 address has an encoding of its own");
-        }
+        Address address = new Address(from.u64(), from.u64(), from.u16());
+        from.check(length == IPV6 && !isMapped(address)); // IPv4 must use the short form
         return address;
     }
 
-    private static int readPort(ByteBuffer from) {
-        return from.getShort() & 0xFFFF;
+    static List<Descriptor> readDescriptors(RecordReader from, int max) {
+        return from.list(count(from, max), TreeParts::readDescriptor);
     }
 
-    static List<Long> readLongs(ByteBuffer from) {
-        return list(from, TreeMessage.INDEX_MAX, from::getLong);
+    static List<Long> readLongs(RecordReader from) {
+        return from.list(count(from, TreeMessage.INDEX_MAX), RecordReader::u64);
     }
 
-    static List<MissingGroup> readAbsences(ByteBuffer from) {
-        List<MissingGroup> absences = list(
-                from,
-                Directory.ABSENT_MAX,
-                () -> new MissingGroup(from.getLong(), from.getLong(), flag(from) ? readContact(from) : null));
-        long remembered =
-                absences.stream().filter(absence -> absence.last() != null).count();
-        if (remembered > Directory.LAST_MAX) {
-            throw new IllegalArgumentException(remembered + " leaders of absent groups");
-        }
+    static List<MissingGroup> readAbsences(RecordReader from) {
+        List<MissingGroup> absences = from.list(
+                count(from, Directory.ABSENT_MAX),
+                in -> new MissingGroup(in.u64(), in.u64(), flag(in) ? readContact(in) : null));
+        from.check(absences.stream().filter(absence -> absence.last() != null).count() <= Directory.LAST_MAX);
         return absences;
     }
 
-    static <T> List<T> list(ByteBuffer from, int max, Supplier<T> each) {
-        int size = count(from, max);
-        List<T> all = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            all.add(each.get());
-        }
-        return all;
-    }
-
-    static Summary readSummary(ByteBuffer from) {
+    static Summary readSummary(RecordReader from) {
         return new Summary(
-                from.getInt(),
-                from.getInt(),
-                from.getInt(),
-                from.getLong(),
-                from.getInt(),
-                from.getInt(),
-                from.getLong(),
+                from.u32(),
+                from.u32(),
+                from.u32(),
+                from.u64(),
+                from.u32(),
+                from.u32(),
+                from.u64(),
                 flag(from));
     }
 
-    static int level(ByteBuffer from) {
-        return ranged(from.get(), Descriptor.LEVEL_MAX);
+    static int level(RecordReader from) {
+        return count(from, Descriptor.LEVEL_MAX);
     }
 
-    static boolean flag(ByteBuffer from) {
-        return ranged(from.get(), 1) == 1;
+    static boolean flag(RecordReader from) {
+        return count(from, 1) == 1;
     }
 
-    static int count(ByteBuffer from, int max) {
-        return ranged(from.get() & 0xFF, max);
-    }
-
-    static int ranged(int value, int max) {
-        if (value < 0 || value > max) {
-            throw new IllegalArgumentException(value + " is not within 0.." + max);
-        }
+    /** Reads a u8 that must not exceed {@code max}. */
+    static int count(RecordReader from, int max) {
+        int value = from.u8();
+        from.check(value <= max);
         return value;
     }
 }

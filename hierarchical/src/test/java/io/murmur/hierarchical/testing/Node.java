@@ -127,10 +127,6 @@ public final class Node implements ElectionHost {
         return up && election.acts(clockNanos());
     }
 
-    public long keptTerm() {
-        return kept.term();
-    }
-
     /** Returns how many heartbeats the member relayed since the group was last asked to count anew. */
     public int passed() {
         return passed;
