@@ -2,30 +2,27 @@ package io.murmur.hierarchical;
 
 import io.murmur.protocol.host.Timer;
 
-/**
- * The kinds of timers that this kernel asks its host for. The kind of a timer that fires says which part of the agent
- * waited for it.
- */
+/** The timer kinds of this kernel. The kind routes an expired timer to the component that scheduled it. */
 public final class TimerKinds {
-    /** The election of a group of agents. The election at level 1 has the next kind, and so on. */
+    /** The election at level 0. The election at level n uses this kind plus n. */
     public static final int ELECTION = Timer.EXTENSION;
 
-    /** Jobs of the multicast that are to be sent, or sent again. */
+    /** Sends and retransmits multicast jobs. */
     public static final int MULTICAST = Timer.EXTENSION + 16;
     /** The next round of announcements. */
     public static final int ANNOUNCEMENTS = Timer.EXTENSION + 17;
-    /** The regular work of every agent: it looks after its groups, and reports. */
+    /** The periodic tick: group maintenance and the report to the leader. */
     public static final int TICK = Timer.EXTENSION + 18;
-    /** Orders that split or merge groups, and that members have yet to be told. */
+    /** Sends queued split and merge orders. */
     public static final int ORDERS = Timer.EXTENSION + 19;
-    /** A question how many agents there are, which waits for its answer. */
+    /** The timeout of a count request. */
     public static final int COUNT = Timer.EXTENSION + 20;
-    /** Entries that were offered to this agent, and have not come. */
+    /** Requests offered entries that have not arrived. */
     public static final int OFFERS = Timer.EXTENSION + 21;
 
-    /** The voters' regular work while there is a question. */
+    /** The voters' periodic tick while a question is open. */
     public static final int DECISIONS = Timer.EXTENSION + 32;
-    /** The end of a wait within a round of an agreement. */
+    /** A timeout within an agreement round. */
     public static final int AGREEMENT = Timer.EXTENSION + 33;
 
     private TimerKinds() {}

@@ -10,10 +10,10 @@ import io.murmur.protocol.ArchitectureTest.KernelRules;
 import io.murmur.protocol.testing.MainClasses;
 import java.util.List;
 
-/** The hierarchical kernel is as pure as the protocol below it, and its packages form no circles. */
+/** The hierarchical kernel obeys the kernel rules, and its packages have no dependency cycles. */
 @AnalyzeClasses(packages = "io.murmur.hierarchical", importOptions = MainClasses.class)
 class ArchitectureTest {
-    /** In reading order, as the introduction of the module lists them. */
+    /** In the reading order of the module's package-info. */
     private static final List<String> PACKAGES = List.of(
             "tree",
             "wire",

@@ -7,7 +7,7 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.wire.Bytes;
 import io.murmur.protocol.wire.DatagramReader;
 
-/** An agent's part in a swarm without groups that decides. */
+/** The protocol extension for a flat swarm with voting. Forwards every input to {@link Decisions}. */
 public final class FlatSwarm implements Extension, Decider {
     private final Decisions decisions;
 

@@ -18,9 +18,9 @@ import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.voting.Decisions;
+import io.murmur.hierarchical.wire.DecodeResult;
 import io.murmur.hierarchical.wire.ElectionReader;
 import io.murmur.hierarchical.wire.Family;
-import io.murmur.hierarchical.wire.Reading;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
 import io.murmur.protocol.host.AgentContext;
@@ -37,24 +37,24 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An agent's part in the tree of groups. This class takes every input and hands it on. */
+/** The protocol extension for a hierarchical swarm. Dispatches every input to the component that handles it. */
 public final class Hierarchy implements Extension, Decider {
     private final AgentContext local;
     private final HierarchySettings settings;
     private final LocalGroups groups;
     private final GroupMoves moves;
-    private final TreeProtocol formation;
+    private final TreeProtocol treeProtocol;
     private final TreeDissemination dissemination;
     private final @Nullable Decisions decisions;
-    /** Null as soon as the agent is a member of a group, or has heard of a leader in its old one. */
+    /** Null once the agent has joined a group, or has found a leader in the group that it resumed. */
     private @Nullable Startup startup;
 
     /**
-     * The part of an agent that has not started.
+     * Creates the extension for an agent that does not vote.
      *
-     * @param tree what it knows of the tree from the start, or {@link KnownTree#NONE}
-     * @param store where its host keeps the hard state of elections
-     * @param interner lets agents of one host hold equal values once
+     * @param tree the initial view of the tree, or {@link KnownTree#NONE}
+     * @param store persists the hard state of elections
+     * @param interner deduplicates equal values among the agents of one host
      */
     public Hierarchy(
             AgentContext local,
@@ -66,9 +66,9 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     /**
-     * The same for an agent that takes part in decisions.
+     * Creates the extension.
      *
-     * @param decisions null if it does not
+     * @param decisions null if the agent takes no part in decisions
      */
     public Hierarchy(
             AgentContext local,
@@ -82,41 +82,40 @@ public final class Hierarchy implements Extension, Decider {
         this.settings = settings;
         this.groups = new LocalGroups(local, settings, store, interner, tree);
         this.moves = new GroupMoves(local, settings, groups);
-        this.formation = new TreeProtocol(local, settings, groups, moves);
+        this.treeProtocol = new TreeProtocol(local, settings, groups, moves);
         this.dissemination = new TreeDissemination(local, settings.spread(), settings.intervalNanos(), groups);
     }
 
-    /** Returns what the agent knows of the tree. */
     public KnownTree tree() {
         return groups.tree();
     }
 
-    /** Returns what is to be seen of the tree from this agent. */
+    /** Returns a snapshot of the agent's position and roles in the tree. */
     public TreeView view() {
-        return TreeView.of(local, groups, formation);
+        return TreeView.of(local, groups, treeProtocol);
     }
 
     /**
-     * Counts the swarm. The answer is observed under the number that is returned, as {@link TreeEvent.Counted} or
-     * {@link TreeEvent.Uncounted}, after this call and within a few times half the time between reports. Returns 0 if
-     * {@value SwarmCount#OPEN_MAX} questions are open already.
+     * Starts counting the swarm and returns the request number, or 0 if {@value SwarmCount#OPEN_MAX} requests are
+     * already pending. The result is emitted under that number as {@link TreeEvent.Counted} or
+     * {@link TreeEvent.Uncounted}, after this call returns and within a few report intervals.
      */
     public int count(long nowNanos) {
         local.now(nowNanos);
-        return formation.counting().ask();
+        return treeProtocol.counting().start();
     }
 
-    /** Returns the groups and units that the agent may act as leader of at a moment. */
+    /** Returns the groups and units in which the agent holds the leader lease at {@code nowNanos}. */
     public List<Long> led(long nowNanos) {
         return groups.led(nowNanos);
     }
 
-    /** Returns the hard state of the agent's elections, by group, as a reliable host has kept it. */
+    /** Returns the hard state of the agent's elections by group, as a reliable store would hold it. */
     public Map<Long, HardState> kept() {
-        return groups.kept();
+        return groups.hardStates();
     }
 
-    /** Returns the group of agents that a reliable host has kept, or 0. */
+    /** Returns the level-0 group as a reliable store would hold it, or 0. */
     public long keptGroup() {
         LocalGroup membership = groups.at(0);
         return membership == null ? 0 : membership.group();
@@ -140,8 +139,8 @@ public final class Hierarchy implements Extension, Decider {
     }
 
     /**
-     * Starts in the given place, in the group that the host stored, or without a group. Without a group the agent looks
-     * for one, or founds the first if it has no seeds.
+     * Starts in the initial tree, in the persisted group, or without a group. An agent without a group searches for
+     * one, or founds the first if it has no seeds.
      */
     @Override
     public void start() {
@@ -153,9 +152,10 @@ public final class Hierarchy implements Extension, Decider {
             groups.enter(group.group(), local.roster(), 0, LeaderDuties.founding(group, groups.members(0)));
         } else {
             startup = new Startup(local, settings, groups, moves);
-            startup.begin();
+            startup.start();
         }
-        plan((long) (local.random().nextDouble() * settings.formation().reportNanos())); // not all at one moment
+        scheduleTick(
+                (long) (local.random().nextDouble() * settings.formation().reportNanos())); // stagger the agents' ticks
     }
 
     @Override
@@ -168,62 +168,62 @@ public final class Hierarchy implements Extension, Decider {
 
     @Override
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
-        groups.addresses().meet(datagram.sender(), reply.to());
+        groups.addresses().put(datagram.sender(), reply.to());
         switch (body.first()) {
-            case Family.ELECTION -> election(body, datagram.sender());
+            case Family.ELECTION -> onElectionMessage(body, datagram.sender());
             case Family.SPREAD -> dissemination.receive(body, datagram, reply);
-            case Family.TREE -> treeMessage(body, datagram, reply);
+            case Family.TREE -> onTreeMessage(body, datagram, reply);
             case Family.DECISION -> {
                 if (decisions != null) {
                     decisions.receive(body, datagram.sender(), reply);
                 }
             }
-            default -> refuse(datagram.sender(), TreeEvent.Reason.MALFORMED);
+            default -> reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         }
     }
 
-    private void election(Bytes body, long from) {
+    private void onElectionMessage(Bytes body, long from) {
         byte[] bytes = body.toArray();
         switch (ElectionReader.read(bytes, 0, bytes.length)) {
-            case Reading.Read(var message) -> {
+            case DecodeResult.Read(var message) -> {
                 if (!groups.receive(from, message)) {
-                    refuse(from, TreeEvent.Reason.FOREIGN_GROUP);
+                    reject(from, TreeEvent.Reason.FOREIGN_GROUP);
                 }
             }
-            case Reading.Rejected _ -> refuse(from, TreeEvent.Reason.MALFORMED);
+            case DecodeResult.Rejected _ -> reject(from, TreeEvent.Reason.MALFORMED);
         }
     }
 
-    private void treeMessage(Bytes body, DatagramReader datagram, Reply reply) {
+    private void onTreeMessage(Bytes body, DatagramReader datagram, Reply reply) {
         TreeMessage message = TreeCodec.read(body);
         if (message == null) {
-            refuse(datagram.sender(), TreeEvent.Reason.MALFORMED);
+            reject(datagram.sender(), TreeEvent.Reason.MALFORMED);
         } else if (message instanceof TreeMessage.Seek seek && local.group() == 0) {
-            asked(seek.self(), datagram.group(), reply);
+            onJoinRequest(seek.self(), datagram.group(), reply);
         } else if (message instanceof TreeMessage.Referral referral && local.group() == 0) {
-            referred(referral, datagram.sender(), reply);
-        } else if (!(message instanceof TreeMessage.Seek && hides(datagram))) {
-            formation.receive(message, datagram.sender(), reply);
+            onReferral(referral, datagram.sender(), reply);
+        } else if (!(message instanceof TreeMessage.Seek && hidesGroupFrom(datagram))) {
+            treeProtocol.receive(message, datagram.sender(), reply);
         }
     }
 
-    /** Takes the answer to the question where to join. */
-    private void referred(TreeMessage.Referral referral, long from, Reply reply) {
+    /** Handles the response to a {@link TreeMessage.Seek} while the agent has no group. */
+    private void onReferral(TreeMessage.Referral referral, long from, Reply reply) {
         if (startup != null) {
-            startup.heard();
+            startup.onReferral();
         }
-        if (!moves.finder().referred(referral, from, reply.to())) {
-            refuse(from, TreeEvent.Reason.UNASKED);
+        if (!moves.finder().onReferral(referral, from, reply.to())) {
+            reject(from, TreeEvent.Reason.UNASKED);
         }
     }
 
-    private void refuse(long from, TreeEvent.Reason reason) {
+    private void reject(long from, TreeEvent.Reason reason) {
         local.observe(new TreeEvent.Refused(from, reason));
     }
 
     @Override
     public void receivedFromOtherGroup(DatagramReader datagram, Reply reply) {
-        formation.met(datagram, Family.isIn(datagram), reply);
+        treeProtocol.onForeignDatagram(datagram, Family.isIn(datagram), reply);
     }
 
     @Override
@@ -238,22 +238,22 @@ public final class Hierarchy implements Extension, Decider {
     @Override
     public boolean answersJoin(Message.Join join, DatagramReader datagram, Reply reply) {
         if (local.group() == 0) {
-            asked(new Contact(join.self().id(), join.self().address()), datagram.group(), reply);
+            onJoinRequest(new Contact(join.self().id(), join.self().address()), datagram.group(), reply);
             return true;
         }
-        return hides(datagram)
+        return hidesGroupFrom(datagram)
                 || (datagram.group() != local.group()
-                        && moves.finder().joins(join.self().zone(), reply));
+                        && moves.finder().referIfFull(join.self().zone(), reply));
     }
 
-    /** Returns whether the sender has no group, and must not join this agent's, which may have ended. */
-    private boolean hides(DatagramReader datagram) {
-        return datagram.group() == 0 && startup != null && startup.hides();
+    /** Returns whether to ignore a joining agent because this agent's resumed group may have been dissolved. */
+    private boolean hidesGroupFrom(DatagramReader datagram) {
+        return datagram.group() == 0 && startup != null && startup.hidesGroup();
     }
 
-    private void asked(Contact by, long group, Reply reply) {
+    private void onJoinRequest(Contact by, long group, Reply reply) {
         if (startup != null) {
-            startup.asked(by, group, reply);
+            startup.onJoinRequest(by, group, reply);
         }
     }
 
@@ -264,9 +264,9 @@ public final class Hierarchy implements Extension, Decider {
             case TimerKinds.MULTICAST -> dissemination.spread(Timer.turn(token));
             case TimerKinds.ANNOUNCEMENTS -> dissemination.announce(Timer.turn(token));
             case TimerKinds.TICK -> tick();
-            case TimerKinds.ORDERS -> formation.tell();
-            case TimerKinds.COUNT -> formation.counting().fire(Timer.turn(token));
-            case TimerKinds.OFFERS -> dissemination.askForOffered(Timer.turn(token));
+            case TimerKinds.ORDERS -> treeProtocol.flushOrders();
+            case TimerKinds.COUNT -> treeProtocol.counting().fire(Timer.turn(token));
+            case TimerKinds.OFFERS -> dissemination.requestOffered(Timer.turn(token));
             case TimerKinds.DECISIONS, TimerKinds.AGREEMENT -> {
                 if (decisions != null) {
                     decisions.fire(token);
@@ -276,7 +276,7 @@ public final class Hierarchy implements Extension, Decider {
                 LocalGroup membership = groups.at(kind - TimerKinds.ELECTION);
                 if (membership != null) {
                     if (membership.leads()) {
-                        groups.tellMembers(membership);
+                        groups.updateMembers(membership);
                     }
                     membership.fire(Timer.turn(token));
                 }
@@ -305,17 +305,17 @@ public final class Hierarchy implements Extension, Decider {
         }
     }
 
-    /** Does the regular work between two reports. */
+    /** Runs once per report interval. */
     private void tick() {
         if (startup != null && startup.tick()) {
             startup = null;
         }
-        formation.tick();
+        treeProtocol.tick();
         local.limiter().keepForUrgent(settings.spread().urgentMax(groups.areLed()));
-        plan(local.random().jittered(settings.formation().reportNanos()));
+        scheduleTick(local.random().jittered(settings.formation().reportNanos()));
     }
 
-    private void plan(long delayNanos) {
+    private void scheduleTick(long delayNanos) {
         local.schedule(delayNanos, Timer.token(TimerKinds.TICK, 0));
     }
 
@@ -326,7 +326,7 @@ public final class Hierarchy implements Extension, Decider {
 
     @Override
     public boolean isWhole() {
-        return formation.isWhole();
+        return treeProtocol.isWhole();
     }
 
     @Override
@@ -339,7 +339,7 @@ public final class Hierarchy implements Extension, Decider {
         }
     }
 
-    /** Returns whether the units above can decide without this agent's vote. */
+    /** Returns whether the units above have removed this agent from their configurations. */
     @Override
     public boolean mayStop() {
         for (int level = 1; level <= groups.highest(); level++) {

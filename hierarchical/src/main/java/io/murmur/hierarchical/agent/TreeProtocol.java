@@ -27,8 +27,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands each message of the tree to the part that it is about, and gives each part its turn when time has passed. A
- * part that few agents need exists only while it is needed.
+ * Dispatches tree messages and ticks to the components that maintain the tree. Components that few agents need are
+ * created lazily.
  */
 final class TreeProtocol {
     private final AgentContext local;
@@ -39,12 +39,12 @@ final class TreeProtocol {
     private final DirectorySync sync;
     private final Summaries summaries;
     private final Reports reports;
-    /** Null until this agent leads a group, or hears of an order. */
+    /** Null until this agent leads a group or receives an order. */
     private @Nullable ReshapeOrders orders;
-    /** Null until this agent leads a separate tree, or is hailed. */
+    /** Null until this agent leads a separate tree or receives a discovery message. */
     private @Nullable TreeMerge merge;
 
-    /** Null until this agent asks or is asked how many agents there are. */
+    /** Null until this agent sends or receives a count request. */
     private @Nullable SwarmCount counting;
     /** Null until this agent leads a group. */
     private @Nullable LeaderDuties duties;
@@ -60,11 +60,11 @@ final class TreeProtocol {
         this.reports = new Reports(local, settings, groups, sync, summaries);
     }
 
-    // --- time ------------------------------------------------------------------------------------------------------
+    // --- timers ----------------------------------------------------------------------------------------------------
 
     /**
-     * Does what every agent does between two reports: it looks after the groups that it leads, and reports in the first
-     * one that it does not lead.
+     * Runs once per report interval: maintains the groups that this agent leads, and reports in the lowest one that it
+     * does not lead.
      */
     void tick() {
         if (local.lifecycle().leaving()) {
@@ -77,9 +77,9 @@ final class TreeProtocol {
         if (groups.top(settings.formation().orphanNanos()) != null) {
             merge().tick(moves.seeds());
         }
-        groups.tellMembers();
+        groups.updateMembers();
         summaries.tick();
-        link();
+        syncWithOtherGroup();
         for (int level = 0; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
             if (membership == null || !membership.leads()) {
@@ -88,12 +88,12 @@ final class TreeProtocol {
             }
             duties().lead(membership);
         }
-        reports.reaches(groups.highest());
+        reports.leadsUpTo(groups.highest());
     }
 
     /**
-     * Reports in a group that this agent does not lead, and leaves the units above. It waits for that as long as the
-     * group may elect it again.
+     * Reports in a group that this agent does not lead. Retires from the units above once the group has another leader,
+     * or has been leaderless for too long to re-elect this agent.
      */
     private void follow(int level, @Nullable LocalGroup membership) {
         if (membership == null) {
@@ -107,8 +107,8 @@ final class TreeProtocol {
         reports.report(membership);
     }
 
-    /** Compares states with an agent of another group. That repairs what did not arrive along the tree. */
-    private void link() {
+    /** Runs anti-entropy with an agent of another group, to repair what the multicast missed. */
+    private void syncWithOtherGroup() {
         int known = reports.reach() < 0 ? 0 : groups.tree().directories().size();
         Directory directory =
                 known == 0 ? null : groups.tree().directory(1 + local.random().nextInt(known));
@@ -127,104 +127,104 @@ final class TreeProtocol {
 
     void receive(TreeMessage message, long from, Reply reply) {
         switch (message) {
-            case TreeMessage.Report report -> reported(report, from, reply);
-            case TreeMessage.Above above -> reports.above(above, from, reply);
-            case TreeMessage.Index index -> sync.index(index, from, reply);
-            case TreeMessage.Absent absent -> sync.absent(absent, from);
-            case TreeMessage.Lookup lookup -> sync.lookup(lookup, reply);
-            case TreeMessage.Listing listing -> sync.listing(listing, from);
-            case TreeMessage.Inquiry inquiry -> asked(inquiry, from, reply);
-            case TreeMessage.Left left -> takes(moves.left(left, from), from);
-            case TreeMessage.Founding founding -> founding(founding, from);
-            case TreeMessage.Merger merger -> merger(merger, from);
-            case TreeMessage.Referral referral -> moves.referred(referral, from);
-            case TreeMessage.Seek seek -> moves.finder().asked(seek, reply);
-            case TreeMessage.Hail hail -> merge().receive(hail, from, reply);
-            case TreeMessage.Count count -> counting().answer(count, reply);
+            case TreeMessage.Report report -> onReport(report, from, reply);
+            case TreeMessage.Above above -> reports.onAbove(above, from, reply);
+            case TreeMessage.Index index -> sync.onIndex(index, from, reply);
+            case TreeMessage.Absent absent -> sync.onAbsent(absent, from);
+            case TreeMessage.Lookup lookup -> sync.onLookup(lookup, reply);
+            case TreeMessage.Listing listing -> sync.onListing(listing, from);
+            case TreeMessage.Inquiry inquiry -> onInquiry(inquiry, from, reply);
+            case TreeMessage.Left left -> accepts(moves.onLeft(left, from), from);
+            case TreeMessage.Split founding -> onSplit(founding, from);
+            case TreeMessage.Merge merger -> onMerge(merger, from);
+            case TreeMessage.Referral referral -> moves.onReferral(referral, from);
+            case TreeMessage.Seek seek -> moves.finder().onSeek(seek, reply);
+            case TreeMessage.Discovery hail -> merge().receive(hail, from, reply);
+            case TreeMessage.CountRequest count -> counting().respond(count, reply);
             case TreeMessage.Counted counted -> counting().receive(counted, from);
             case TreeMessage.Pointer pointer -> counting().receive(pointer, from);
-            case TreeMessage.Roll addresses -> addresses(addresses, from);
+            case TreeMessage.AddressList addresses -> onAddressList(addresses, from);
         }
     }
 
-    private void reported(TreeMessage.Report report, long from, Reply reply) {
-        TreeEvent.Reason flaw = reports.receive(groups.of(report.group()), report, from, reply);
-        takes(flaw == null || isOver(report.group(), from, reply) ? null : flaw, from);
+    private void onReport(TreeMessage.Report report, long from, Reply reply) {
+        TreeEvent.Reason rejection = reports.receive(groups.of(report.group()), report, from, reply);
+        accepts(rejection == null || redirectIfDissolved(report.group(), from, reply) ? null : rejection, from);
     }
 
-    /** Returns true if a message has no flaw, and observes the refusal otherwise. */
-    private boolean takes(TreeEvent.@Nullable Reason flaw, long from) {
-        if (flaw != null) {
-            local.observe(new TreeEvent.Refused(from, flaw));
+    /** Returns true if {@code rejection} is null; otherwise emits a rejection event. */
+    private boolean accepts(TreeEvent.@Nullable Reason rejection, long from) {
+        if (rejection != null) {
+            local.observe(new TreeEvent.Refused(from, rejection));
         }
-        return flaw == null;
+        return rejection == null;
     }
 
-    /** Takes the order to split one of this agent's groups. */
-    private void founding(TreeMessage.Founding founding, long from) {
-        if (!isPast(founding.group()) && takes(checks.flaw(founding, from), from)) {
+    /** Handles an order to split one of this agent's groups. */
+    private void onSplit(TreeMessage.Split founding, long from) {
+        if (!hasLeftDissolved(founding.group()) && accepts(checks.validate(founding, from), from)) {
             orders().receive(founding);
         }
     }
 
-    private void addresses(TreeMessage.Roll addresses, long from) {
-        if (takes(checks.flaw(addresses, from), from)) {
+    private void onAddressList(TreeMessage.AddressList addresses, long from) {
+        if (accepts(checks.validate(addresses, from), from)) {
             groups.addresses().learn(addresses);
         }
     }
 
-    /** Answers an agent that believes this one to be a member of its group. */
-    private void asked(TreeMessage.Inquiry inquiry, long from, Reply reply) {
-        if (inquiry.group() != local.group() && !isOver(inquiry.group(), from, reply)) {
+    /** Responds to an agent that still lists this one as a member of its group. */
+    private void onInquiry(TreeMessage.Inquiry inquiry, long from, Reply reply) {
+        if (inquiry.group() != local.group() && !redirectIfDissolved(inquiry.group(), from, reply)) {
             moves.deny(inquiry.group(), reply);
         }
     }
 
     /**
-     * Takes the order to join another group. It comes from the leader of the unit above if this agent leads the group,
-     * otherwise from a member.
+     * Handles a merge order. A group's leader receives it from the leader of the parent unit, and other members receive
+     * it from a peer.
      */
-    private void merger(TreeMessage.Merger merger, long from) {
-        if (isPast(merger.group()) || !takes(checks.flaw(merger, from), from)) {
+    private void onMerge(TreeMessage.Merge merger, long from) {
+        if (hasLeftDissolved(merger.group()) || !accepts(checks.validate(merger, from), from)) {
             return;
         }
         LocalGroup membership = groups.of(merger.group());
-        if (membership != null && checks.commands(membership, from)) {
+        if (membership != null && checks.isParentLeader(membership, from)) {
             orders().merge(membership, merger.into());
         } else {
             orders().receive(merger);
         }
     }
 
-    /** Takes a datagram of an agent in another group. One of the two may not know what became of its own. */
-    void met(DatagramReader datagram, boolean answers, Reply reply) {
-        if (local.group() == 0 || isOver(datagram.group(), datagram.sender(), reply) || moves.adopted(datagram)) {
+    /** Handles a datagram from another group. Either side may have missed a split, a merge or a departure. */
+    void onForeignDatagram(DatagramReader datagram, boolean hasExtension, Reply reply) {
+        if (local.group() == 0
+                || redirectIfDissolved(datagram.group(), datagram.sender(), reply)
+                || moves.joinIfOrphaned(datagram)) {
             return;
         }
         Member sender = local.roster().find(datagram.sender());
-        if (!answers && sender != null && sender.status() != Status.LEFT) {
+        if (!hasExtension && sender != null && sender.status() != Status.LEFT) {
             reply.say(TreeCodec.wrap(new TreeMessage.Inquiry(local.group())));
         }
     }
 
-    /** Sends more of the orders that wait. */
-    void tell() {
-        orders().tell();
+    /** Sends the next batch of queued orders. */
+    void flushOrders() {
+        orders().flush();
     }
 
     /**
-     * Returns whether a group has ended as far as this agent knows. Then it tells the agent that uses the group's id.
+     * Returns whether a group is known to be dissolved. If so, sends its successors to the agent that still uses its
+     * id.
      */
-    private boolean isOver(long group, long speaker, Reply reply) {
-        return orders != null && orders.met(group, speaker, reply);
+    private boolean redirectIfDissolved(long group, long sender, Reply reply) {
+        return orders != null && orders.redirect(group, sender, reply);
     }
 
-    /**
-     * Returns whether this agent was a member of a group that has ended, and knows what became of it. Then the order is
-     * old.
-     */
-    private boolean isPast(long group) {
-        return orders != null && orders.recalls(group) && groups.of(group) == null;
+    /** Returns whether this agent has already left the dissolved group, which makes an order for it a duplicate. */
+    private boolean hasLeftDissolved(long group) {
+        return orders != null && orders.isDissolved(group) && groups.of(group) == null;
     }
 
     private ReshapeOrders orders() {
@@ -248,22 +248,20 @@ final class TreeProtocol {
         return merge;
     }
 
-    /** Returns up to which level this agent hears of leaders, or -1 if of none. */
+    /** Returns the highest level with a reachable leader, or -1. */
     int reach() {
         return reports.reach();
     }
 
-    /** Returns whether no agent of the swarm is out of reach, as far as the leader of the highest unit says. */
+    /** Returns whether every agent is reachable, according to the top leader. */
     boolean isWhole() {
         return local.group() != 0 && reports.isWhole();
     }
 
-    /** Returns the totals of the groups that this agent leads. */
     Summaries summaries() {
         return summaries;
     }
 
-    /** Returns what counts the swarm. */
     SwarmCount counting() {
         if (counting == null) {
             counting = new SwarmCount(local, settings, groups, summaries);

@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is to be seen of the tree from one agent.
+ * A snapshot of the tree as one agent sees it.
  *
- * @param tree the groups that the agent is below
- * @param memberships its part in each group that it is a member of, by level
- * @param reach up to which level it hears of leaders, -1 if of none; below the top the agent is cut off
+ * @param tree the agent's group and the units above it
+ * @param memberships its role in each group that it is a member of, by level
+ * @param reach the highest level with a reachable leader, or -1; the agent is cut off if this is below the top
  */
 public record TreeView(KnownTree tree, List<GroupView> memberships, int reach) {
     public TreeView {
@@ -24,13 +24,13 @@ public record TreeView(KnownTree tree, List<GroupView> memberships, int reach) {
     }
 
     /**
-     * An agent's part in one group.
+     * The agent's role in one group.
      *
-     * @param leader the leader's id, or 0 if none is known
-     * @param led whether a leader is known whose lease runs, or the agent itself leads
-     * @param actsUntilNanos until when the agent may act as leader if its lease is not renewed, by the clock of the
-     *     agent's inputs; {@link Long#MIN_VALUE} if it may not
-     * @param summary of all agents below the group if the agent leads it, else {@link Summary#NONE}
+     * @param leader the leader's id, or 0 if unknown
+     * @param led whether this agent leads, or follows a leader with an unexpired lease
+     * @param actsUntilNanos when the agent's leader lease expires unless renewed, on the clock of the agent's inputs;
+     *     {@link Long#MIN_VALUE} if it holds none
+     * @param summary the aggregate of all agents below the group if the agent leads it, otherwise {@link Summary#NONE}
      */
     public record GroupView(
             int level,
@@ -43,18 +43,17 @@ public record TreeView(KnownTree tree, List<GroupView> memberships, int reach) {
             Ids deputies,
             int members,
             Summary summary) {
-        /** Returns whether the agent may act as leader at a moment. */
+        /** Returns whether the agent holds the leader lease at {@code nowNanos}. */
         public boolean acts(long nowNanos) {
             return nowNanos < actsUntilNanos;
         }
     }
 
-    /** Returns whether the agent hears of no leader of the highest unit. */
+    /** Returns whether the leader of the top unit is unreachable. */
     public boolean cutOff() {
         return reach < tree.top();
     }
 
-    /** Returns the descriptor of the group at a level. */
     public Descriptor group(int level) {
         return tree.chain().get(level);
     }

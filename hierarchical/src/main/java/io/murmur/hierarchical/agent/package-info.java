@@ -1,6 +1,6 @@
 /**
- * The second kernel's part in an agent. {@link io.murmur.hierarchical.agent.Hierarchy} takes every input. It hands
- * election messages to the agent's groups, messages about entries to the dissemination, and messages about the tree to
+ * The entry point of the hierarchical kernel. {@link io.murmur.hierarchical.agent.Hierarchy} receives every input. It
+ * routes election messages to the agent's groups, multicast messages to the dissemination, and tree messages to
  * {@link io.murmur.hierarchical.agent.TreeProtocol}.
  */
 @NullMarked

@@ -5,30 +5,30 @@ import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.Slice;
 
 /**
- * Begins a term, votes for itself, and asks the others for their votes (Ongaro 2014, section 3.4). If the host does not
- * store its own vote, the member does not stand.
+ * Starts a term, votes for itself and requests votes (Ongaro 2014, section 3.4). Reverts to follower if its own vote
+ * cannot be persisted.
  */
-final class Candidate implements Role, Poll.Asker {
+final class Candidate implements Role, Poll.Requester {
     private final ElectionContext context;
     private final long term;
-    private final long stoodNanos;
+    private final long startedNanos;
     private final Poll poll;
 
-    private Candidate(ElectionContext context, long term, Ids alive, Ids spent) {
+    private Candidate(ElectionContext context, long term, Ids alive, Ids recentRelays) {
         this.context = context;
         this.term = term;
-        this.stoodNanos = context.nowNanos;
-        this.poll = new Poll(context, alive, spent, this);
+        this.startedNanos = context.nowNanos;
+        this.poll = new Poll(context, alive, recentRelays, this);
     }
 
-    /** Stands without a pre-vote, as the successor that a leader named. */
+    /** Campaigns without a pre-vote, as the target of a leadership transfer does. */
     Candidate(ElectionContext context, long term) {
         this(context, term, Ids.NONE, Ids.NONE);
     }
 
-    /** Stands after a pre-vote that it would have won. */
-    Candidate(ElectionContext context, long term, Poll before) {
-        this(context, term, before.granted(), before.relays());
+    /** Campaigns after a successful pre-vote. */
+    Candidate(ElectionContext context, long term, Poll preVote) {
+        this(context, term, preVote.granted(), preVote.relays());
     }
 
     @Override
@@ -45,37 +45,37 @@ final class Candidate implements Role, Poll.Asker {
     public void enter() {
         if (context.vote(term, context.id)) {
             context.host.observe(new ElectionEvent.Stood(term));
-            poll.begin();
+            poll.start();
         } else {
             context.failures++;
             context.enter(new Follower(context));
         }
     }
 
-    /** A vote refused because of a lease may be given a moment later, when the lease ran out or was given back. */
+    /** A vote that is denied because of a lease may still be granted once the lease expires or is released. */
     @Override
-    public ElectionMessage.Circular question(Slice slice) {
+    public ElectionMessage.Relayable request(Slice slice) {
         return new ElectionMessage.Vote(
                 context.group, term, context.id, slice, context.configuration().stamp());
     }
 
     @Override
-    public void won() {
-        context.host.observe(new ElectionEvent.BecameLeader(term, context.nowNanos - stoodNanos));
+    public void onQuorum() {
+        context.host.observe(new ElectionEvent.BecameLeader(term, context.nowNanos - startedNanos));
         context.enter(new Leader(context, poll));
     }
 
     @Override
-    public ElectionRefusal claim(ElectionMessage.PreVote against) {
+    public ElectionRefusal veto(ElectionMessage.PreVote against) {
         return ElectionRefusal.OUTRANKED;
     }
 
     @Override
-    public void voteAnswer(long from, ElectionMessage.VoteAnswer answer) {
-        if (answer.term() == term && context.configuration().contains(from)) {
-            poll.take(from, answer.granted(), answer.ownTerm());
+    public void onVoteResponse(long from, ElectionMessage.VoteAnswer response) {
+        if (response.term() == term && context.configuration().contains(from)) {
+            poll.onResponse(from, response.granted(), response.ownTerm());
         } else {
-            context.refuse(from, answer, ElectionRefusal.UNASKED);
+            context.reject(from, response, ElectionRefusal.UNASKED);
         }
     }
 

@@ -7,28 +7,28 @@ import io.murmur.hierarchical.wire.Stamp;
 import java.util.List;
 
 /**
- * The members with a vote, whether they are alive or not. A quorum of one configuration always shares a member with a
- * quorum of the next one (Ongaro 2014, section 4.1).
+ * The voting members of a group, dead or alive. Any quorum of a configuration intersects any quorum of the next (Ongaro
+ * 2014, section 4.1).
  *
- * @param first the first candidate of a group that is only founded, or {@link HardState#NOBODY}
+ * @param first the initial candidate of a newly founded group, or {@link HardState#NOBODY}
  */
 public record Configuration(Stamp stamp, Electorate electorate, long first) {
-    /** What a member holds that joins an existing group. It learns the group's configuration from the leader. */
+    /** The configuration of a member that joins an existing group, until the leader sends the real one. */
     public static final Configuration NONE = new Configuration(new Stamp(0, 0), Electorate.NONE);
 
-    /** A configuration that has had a leader, so that there is no first candidate. */
+    /** A configuration without an initial candidate. */
     public Configuration(Stamp stamp, Electorate electorate) {
         this(stamp, electorate, HardState.NOBODY);
     }
 
-    /** Returns the configuration that a group is founded with. Every founder must be given the same members. */
+    /** Returns a bootstrap configuration. All founders must be given the same members. */
     public static Configuration founding(Ids members) {
         return founding(members, HardState.NOBODY);
     }
 
     /**
-     * Returns the configuration that a group is founded with, and a member that stands at once, so that the group has a
-     * leader after a few round trips. If founders are given different first candidates, they only lose time.
+     * Returns a bootstrap configuration in which {@code first} campaigns immediately, so that the group has a leader
+     * within a few round trips. Disagreement about {@code first} only delays the election.
      */
     public static Configuration founding(Ids members, long first) {
         return new Configuration(new Stamp(0, 1), Electorate.of(members), first);
@@ -43,12 +43,11 @@ public record Configuration(Stamp stamp, Electorate electorate, long first) {
         return members().contains(id);
     }
 
-    /** Returns how many members decide. */
     public int quorum() {
         return electorate.quorum();
     }
 
-    /** Returns the slice of these neighbours that a relay is to reach: all but itself. */
+    /** Returns the slice that {@code relay} must forward to: all of {@code neighbours} except itself. */
     Slice slice(List<Long> neighbours, long relay) {
         Slice slice = Slice.NONE;
         for (long member : neighbours) {
@@ -57,17 +56,17 @@ public record Configuration(Stamp stamp, Electorate electorate, long first) {
         return slice;
     }
 
-    /** Returns this configuration as the leader of a term vouches for it. */
-    Configuration vouchedIn(long term) {
+    /** Returns this configuration restamped with a new leader's term. */
+    Configuration restamped(long term) {
         return new Configuration(new Stamp(term, stamp.number()), electorate);
     }
 
     /**
-     * Returns the next configuration towards {@code wanted}. It always contains {@code keeping}. If it adds several
-     * members, its quorum is at most {@code heard}, so that the members known to be alive can decide alone.
+     * Returns the next configuration on the way to {@code wanted}. It always contains {@code leader}. If it adds
+     * several members, its quorum is at most {@code responsive}, so that the members known to be alive still form a quorum.
      */
-    Configuration towards(Ids wanted, long keeping, int heard) {
-        Electorate next = electorate.towards(wanted, keeping, heard);
+    Configuration towards(Ids wanted, long leader, int responsive) {
+        Electorate next = electorate.towards(wanted, leader, responsive);
         return next.equals(electorate) || stamp.number() == Integer.MAX_VALUE
                 ? this
                 : new Configuration(new Stamp(stamp.term(), stamp.number() + 1), next);

@@ -6,24 +6,23 @@ import io.murmur.protocol.host.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's part in the election of its group's leader. Every input is a call that carries the time of this member's
- * own clock, in nanoseconds, which must never go back while the election lives. Whatever the election wants is a call
- * on the {@link ElectionHost}. All calls come from one thread.
+ * One member's state machine for electing its group's leader. Every input carries the member's monotonic time in
+ * nanoseconds, and every output is a call on the {@link ElectionHost}. Not thread-safe.
  *
- * <p>There is at most one leader in a term, and at most one member acts as leader at any moment. This holds as long as
- * all founders were given the same configuration, hosts keep what they are told to keep (or say that they lost it), and
- * clocks run no further from true time than the settings say.
+ * <p>A term has at most one leader, and at most one member holds the leader lease at any time. This assumes that all
+ * founders have the same configuration, that hosts persist the hard state (or report its loss), and that clock drift
+ * stays within the configured bound.
  */
 public final class Election {
     private final ElectionContext context;
 
     /**
-     * A member that has not started.
+     * Creates a member that has not started.
      *
-     * @param group the group's id, the same for all its members
+     * @param group the group's id
      * @param id this member's id, not 0
-     * @param priority 0..{@link ElectionMessage#PRIORITY_MAX}; a higher one stands earlier
-     * @param kept what the host kept, or {@link HardState#fresh}, or {@link HardState#lost}
+     * @param priority 0..{@link ElectionMessage#PRIORITY_MAX}; a member with a higher priority campaigns earlier
+     * @param kept the persisted state, {@link HardState#fresh} or {@link HardState#lost}
      * @throws IllegalArgumentException if the id is 0 or the priority is out of range
      */
     public Election(
@@ -35,44 +34,44 @@ public final class Election {
             SeededRandom random,
             ElectionHost host) {
         if (id == HardState.NOBODY || priority < 0 || priority > ElectionMessage.PRIORITY_MAX) {
-            throw new IllegalArgumentException("no member has id " + id + " and priority " + priority);
+            throw new IllegalArgumentException("invalid member id " + id + " or priority " + priority);
         }
         context = new ElectionContext(group, id, priority, settings, kept, random, host);
     }
 
-    /** Starts as a follower. Must be the first input, and come only once. */
+    /** Starts as a follower. Must be called exactly once, before any other input. */
     public void start(long nowNanos) {
         context.start(nowNanos);
     }
 
-    /** Takes a message from the member that its datagram names. */
+    /** Handles a message. {@code from} is the sender in the datagram's header. */
     public void receive(long nowNanos, long from, ElectionMessage message) {
         context.nowNanos = nowNanos;
-        ElectionRefusal objection = objection(from, message);
-        if (objection == null) {
+        ElectionRefusal rejection = validate(from, message);
+        if (rejection == null) {
             dispatch(from, message);
             return;
         }
-        context.refuse(from, message, objection);
-        if (objection == ElectionRefusal.STRANGER
-                && message instanceof ElectionMessage.PreVote ask
-                && ask.origin() == from) {
-            context.voter().dismiss(ask);
+        context.reject(from, message, rejection);
+        if (rejection == ElectionRefusal.STRANGER
+                && message instanceof ElectionMessage.PreVote request
+                && request.origin() == from) {
+            context.voter().notifyIfRemoved(request);
         }
     }
 
     /**
-     * Returns why a message is refused before any role sees it, or null. What a relay brings counts as its origin's
-     * word, but a relay may not ask for more relaying.
+     * Returns why a message is rejected regardless of role, or null. A relayed message is attributed to its origin, and
+     * must not request further relaying.
      */
-    private @Nullable ElectionRefusal objection(long from, ElectionMessage message) {
+    private @Nullable ElectionRefusal validate(long from, ElectionMessage message) {
         if (message.group() != context.group) {
             return ElectionRefusal.FOREIGN_GROUP;
         }
         if (!context.knows(from)) {
             return ElectionRefusal.STRANGER;
         }
-        if (message instanceof ElectionMessage.Circular circular && circular.origin() != from) {
+        if (message instanceof ElectionMessage.Relayable circular && circular.origin() != from) {
             if (!context.knows(circular.origin())) {
                 return ElectionRefusal.STRANGER;
             }
@@ -84,45 +83,44 @@ public final class Election {
     private void dispatch(long from, ElectionMessage message) {
         Role role = context.role();
         switch (message) {
-            case ElectionMessage.PreVote ask -> {
-                context.passOn(ask);
-                role.preVote(ask);
+            case ElectionMessage.PreVote request -> {
+                context.forward(request);
+                role.onPreVote(request);
             }
-            case ElectionMessage.PreVoteAnswer answer -> role.preVoteAnswer(from, answer);
-            case ElectionMessage.Vote ask -> {
-                context.passOn(ask);
-                role.vote(ask);
+            case ElectionMessage.PreVoteResponse response -> role.onPreVoteResponse(from, response);
+            case ElectionMessage.Vote request -> {
+                context.forward(request);
+                role.onVote(request);
             }
-            case ElectionMessage.VoteAnswer answer -> role.voteAnswer(from, answer);
-            case ElectionMessage.Heartbeat heartbeat -> role.heartbeat(from, heartbeat);
-            case ElectionMessage.HeartbeatAck ack -> role.heartbeatAck(from, ack);
-            case ElectionMessage.HeartbeatAcks acks -> role.heartbeatAcks(from, acks);
-            case ElectionMessage.Transfer transfer -> role.transfer(transfer);
-            case ElectionMessage.Removal removal -> role.removal(from, removal);
+            case ElectionMessage.VoteAnswer response -> role.onVoteResponse(from, response);
+            case ElectionMessage.Heartbeat heartbeat -> role.onHeartbeat(from, heartbeat);
+            case ElectionMessage.HeartbeatAck ack -> role.onHeartbeatAck(from, ack);
+            case ElectionMessage.HeartbeatAcks acks -> role.onHeartbeatAcks(from, acks);
+            case ElectionMessage.Transfer transfer -> role.onTransfer(transfer);
+            case ElectionMessage.Removal removal -> role.onRemoval(from, removal);
         }
     }
 
-    /** Takes a timer. Tokens that the election does not wait for are ignored. */
+    /** Handles an expired timer. Stale tokens are ignored. */
     public void fire(long nowNanos, long token) {
         context.nowNanos = nowNanos;
         context.fire(token);
     }
 
     /**
-     * Takes the members that the host sees in the group. The election remembers them in every role, so one call for
-     * each change is enough, but a new election must be told anew. If this member leads, the configuration follows in
-     * steps that a quorum agrees to. Every member must be told: an election refuses messages of agents that are neither
-     * among these nor in its configuration.
+     * Sets the membership that the host observes. Call it on every member, initially and after each change: messages
+     * are rejected unless the sender is in this set or in the configuration. A leader also moves the configuration
+     * towards this set, in steps that a quorum acknowledges.
      */
     public void members(long nowNanos, Ids wanted) {
         context.nowNanos = nowNanos;
         context.wanted = wanted;
-        context.role().members();
+        context.role().onMembersChanged();
     }
 
     /**
-     * Returns whether this member can leave without a gap: it does not lead, or has lately heard of a member that can
-     * take over.
+     * Returns whether this member can leave without a gap in leadership: it is not the leader, or has a responsive
+     * successor.
      */
     public boolean mayLeave(long nowNanos) {
         context.nowNanos = nowNanos;
@@ -130,8 +128,8 @@ public final class Election {
     }
 
     /**
-     * Leaves the group. A leader hands over first, and this member never stands again. The host must still run the
-     * election until it stops it.
+     * Leaves the group. A leader transfers leadership first, and the member never campaigns again. The host must keep
+     * delivering inputs until it stops the election.
      */
     public void leave(long nowNanos) {
         context.nowNanos = nowNanos;
@@ -143,15 +141,15 @@ public final class Election {
         return context.role().state();
     }
 
-    /** Returns whether this member may act as leader now: it leads, and its lease runs, shortened for clock drift. */
+    /**
+     * Returns whether this member may act as leader: it leads, and its lease, shortened for clock drift, has not
+     * expired.
+     */
     public boolean acts(long nowNanos) {
         return context.role() instanceof Leader leader && leader.acts(nowNanos);
     }
 
-    /**
-     * Returns when {@link #acts} ends unless the lease is renewed, or {@link Long#MIN_VALUE} if this member does not
-     * act.
-     */
+    /** Returns when the leader lease expires unless renewed, or {@link Long#MIN_VALUE} if this member holds none. */
     public long actsUntilNanos() {
         return context.role() instanceof Leader leader ? leader.actsUntilNanos() : Long.MIN_VALUE;
     }
@@ -166,20 +164,17 @@ public final class Election {
         return context.followed.leader();
     }
 
-    /**
-     * Returns whether the group has a leader now, as far as this member can tell: itself, or one whose lease it granted
-     * still runs.
-     */
+    /** Returns whether this member is the leader, or has granted the leader a lease that has not expired. */
     public boolean isLed(long nowNanos) {
         return context.role() instanceof Leader || context.followed.lease.holds(leader(), nowNanos);
     }
 
-    /** Returns whether this member has a vote, as far as it knows. */
+    /** Returns whether this member is a voter in the latest configuration that it knows. */
     public boolean votes() {
         return context.votes();
     }
 
-    /** Returns the deputies that the leader named, the first candidate first. */
+    /** Returns the leader's deputies in order of succession. */
     public Ids deputies() {
         return context.followed.deputies;
     }
@@ -188,8 +183,8 @@ public final class Election {
         return context.configuration();
     }
 
-    /** Returns what the host keeps of this election, to start it again with. */
-    public HardState kept() {
-        return context.kept();
+    /** Returns the state from which to restart this election. */
+    public HardState hardState() {
+        return context.hardState();
     }
 }

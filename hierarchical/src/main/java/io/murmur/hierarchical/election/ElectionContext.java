@@ -5,7 +5,7 @@ import io.murmur.hierarchical.wire.Ids;
 import io.murmur.protocol.host.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
-/** What a member keeps while its role changes: term, vote, configuration, the role's timer, and the way to the host. */
+/** The state that all roles share: term, vote, configuration, the role's timer and the host. */
 final class ElectionContext {
     final long group;
     final long id;
@@ -13,42 +13,42 @@ final class ElectionContext {
     final ElectionSettings settings;
     final SeededRandom random;
     final ElectionHost host;
-    /** The host lost what it was to keep, so this member may have voted in terms that it does not know of. */
+    /** Whether the hard state was lost. The member may then have voted in terms that it does not remember. */
     final boolean abstains;
 
     final ElectionQueue queue;
     final FollowedLeader followed = new FollowedLeader(this);
 
     long nowNanos;
-    /** The members that the host sees in the group. */
+    /** The membership that the host observes. */
     Ids wanted = Ids.NONE;
     /**
-     * A vote that was refused because of a running lease, and may be asked again when the lease ends. Null while a
-     * leader is heard of.
+     * A vote request that was denied because of a lease, to be reconsidered when the lease expires. Cleared by each new
+     * heartbeat.
      */
-    Voter.@Nullable Early early;
+    Voter.@Nullable Deferred deferredVote;
 
     boolean leaving;
-    /** Candidacies in a row that failed. */
+    /** Consecutive failed campaigns. */
     int failures;
-    /** Until then this member leaves it to another one to stand, after it said yes to it. */
+    /** This member does not campaign before this time, because it has granted another member's request. */
     long deferredUntilNanos;
 
     private Role role = new Follower(this);
     private long term;
     private long vote;
-    /** Whether the host has stored the term. */
-    private boolean termKept = true;
+    /** Whether the current term is persisted. */
+    private boolean termPersisted = true;
 
     private Configuration configuration;
-    /** A newer configuration does not contain this member, and no leader has counted it since. */
+    /** Whether a newer configuration excludes this member. Reset by the next heartbeat. */
     private boolean removed;
 
     private int attempt;
     private long tokens;
-    private long turn;
-    /** When the role is to be called. The timer may be due earlier, and is then planned anew. */
-    private long plannedNanos;
+    private long timerToken;
+    /** The role's deadline. A host timer that fires earlier is rescheduled. */
+    private long deadlineNanos;
 
     private long dueNanos = Long.MAX_VALUE;
 
@@ -74,21 +74,21 @@ final class ElectionContext {
     }
 
     /**
-     * Starts as a follower. A restarted member waits one lease before it votes, because it may have granted one before.
-     * Founders grant their first lease to the chosen first candidate, so that nobody stands before all of them have
-     * heard that they are founders.
+     * Starts as a follower. A restarted member waits one lease before voting, because it may have granted one before
+     * the restart. Founders start with a lease granted to the initial candidate, so that no other member campaigns
+     * before all founders have joined.
      */
     void start(long startedNanos) {
         nowNanos = startedNanos;
         deferredUntilNanos = startedNanos;
         boolean ranBefore = term > 0 || abstains;
-        boolean founds = configuration.first() != HardState.NOBODY && !isFirst();
+        boolean founds = configuration.first() != HardState.NOBODY && !isInitialCandidate();
         long boundNanos = ranBefore || founds ? settings.leaseNanos() : 0;
-        followed.lease.give(ranBefore ? HardState.NOBODY : configuration.first(), startedNanos + boundNanos);
+        followed.lease.grant(ranBefore ? HardState.NOBODY : configuration.first(), startedNanos + boundNanos);
         enter(new Follower(this));
     }
 
-    HardState kept() {
+    HardState hardState() {
         return new HardState(term, vote, configuration, abstains);
     }
 
@@ -96,7 +96,7 @@ final class ElectionContext {
         return term;
     }
 
-    /** Returns the member that this one voted for in the term, or {@link HardState#NOBODY}. */
+    /** Returns this member's vote in the current term, or {@link HardState#NOBODY}. */
     long vote() {
         return vote;
     }
@@ -117,88 +117,88 @@ final class ElectionContext {
         return ++attempt;
     }
 
-    /** Returns whether an agent is another member, by the configuration or by what the host sees. */
+    /** Returns whether an agent is a peer, by the configuration or by the observed membership. */
     boolean knows(long member) {
         return member != id && (configuration.contains(member) || wanted.contains(member));
     }
 
-    boolean mayStand() {
+    boolean mayCampaign() {
         return votes() && !abstains && !leaving && term < ElectionMessage.TERM_MAX;
     }
 
-    /** Returns whether this member has a vote, as far as it knows. */
+    /** Returns whether this member is a voter in the latest configuration that it knows. */
     boolean votes() {
         return configuration.contains(id) && !removed;
     }
 
-    /** Returns whether this member is the first candidate of a new group that has not had a leader. */
-    boolean isFirst() {
+    /** Returns whether this member is the initial candidate of a group that has never had a leader. */
+    boolean isInitialCandidate() {
         return configuration.first() == id;
     }
 
     void enter(Role next) {
         queue.withdraw();
         if (!(role instanceof Follower)) {
-            dueNanos = Long.MAX_VALUE; // the timer of another role is void
+            dueNanos = Long.MAX_VALUE; // cancels the previous role's timer
         }
         role = next;
         next.enter();
     }
 
-    /** Leaves it to another member to stand, for as long as a candidacy may take. */
+    /** Holds back this member's campaign for one candidacy timeout. */
     void defer() {
         deferredUntilNanos = nowNanos + settings.candidacyNanos();
     }
 
-    /** Stops taking part, if a newer configuration does not contain this member. A heartbeat of a leader ends that. */
-    void remove(long from, ElectionMessage.Removal removal) {
+    /** Stops campaigning if a newer configuration excludes this member, until a leader sends it a heartbeat. */
+    void onRemoval(long from, ElectionMessage.Removal removal) {
         if (configuration.stamp().isBefore(removal.stamp())) {
             removed = true;
             host.observe(new ElectionEvent.Removed(removal.stamp()));
             enter(new Follower(this));
         } else {
-            refuse(from, removal, ElectionRefusal.STALE_CONFIGURATION);
+            reject(from, removal, ElectionRefusal.STALE_CONFIGURATION);
         }
     }
 
-    void takePartAgain() {
+    void clearRemoval() {
         removed = false;
     }
 
     // --- timers ----------------------------------------------------------------------------------------------------
 
-    /** Plans the role's only timer, in place of the one before. */
-    void plan(long delayNanos) {
-        plannedNanos = nowNanos + Math.max(0, delayNanos);
-        dueNanos = plannedNanos;
-        turn = schedule(delayNanos);
+    /** Sets the role's only timer, replacing the previous one. */
+    void setTimer(long delayNanos) {
+        deadlineNanos = nowNanos + Math.max(0, delayNanos);
+        dueNanos = deadlineNanos;
+        timerToken = schedule(delayNanos);
     }
 
     /**
-     * Plans the role's timer later again and again. A host cannot take timers back, so a timer that is due earlier
-     * stays, and is planned anew when it fires. That saves one timer for each heartbeat.
+     * Postpones the role's timer. Host timers cannot be cancelled, so an earlier one stays and is rescheduled when it
+     * fires. This saves one timer per heartbeat.
      */
-    void putOff(long delayNanos) {
+    void postponeTimer(long delayNanos) {
         long nextNanos = nowNanos + Math.max(0, delayNanos);
         if (nextNanos < dueNanos) {
-            plan(delayNanos);
+            setTimer(delayNanos);
         } else {
-            plannedNanos = nextNanos;
+            deadlineNanos = nextNanos;
         }
     }
 
-    /** Asks for a timer beside the role's. Returns its token. */
+    /** Schedules an additional timer and returns its token. */
     long schedule(long delayNanos) {
         host.schedule(Math.max(0, delayNanos), ++tokens);
         return tokens;
     }
 
     void fire(long token) {
-        if (token == turn) {
-            boolean early = dueNanos < plannedNanos;
+        if (token == timerToken) {
+            boolean early = dueNanos < deadlineNanos;
             dueNanos = Long.MAX_VALUE;
             if (early) {
-                plan(plannedNanos - nowNanos);
+                setTimer(deadlineNanos - nowNanos);
             } else {
                 role.fire();
             }
@@ -210,10 +210,10 @@ final class ElectionContext {
 
     // --- hard state ------------------------------------------------------------------------------------------------
 
-    /** Takes a configuration if the host stores it. Returns whether it did. */
+    /** Persists and adopts a configuration. Returns false if it could not be persisted. */
     boolean configure(Configuration next) {
-        Configuration held = host.shared(next);
-        if (!host.keep(held)) {
+        Configuration held = host.intern(next);
+        if (!host.persist(held)) {
             return false;
         }
         configuration = held;
@@ -222,34 +222,34 @@ final class ElectionContext {
     }
 
     /**
-     * Goes on to a higher term, without a vote in it. This member promises nothing in the term before {@link #vouches}
-     * says that it is stored.
+     * Advances to a higher term without voting. The member promises nothing in that term until {@link #persistTerm} returns
+     * true.
      */
-    void raise(long higherTerm) {
-        begin(higherTerm, HardState.NOBODY);
-        termKept = host.keep(higherTerm, HardState.NOBODY);
+    void advanceTerm(long higherTerm) {
+        setTerm(higherTerm, HardState.NOBODY);
+        termPersisted = host.persist(higherTerm, HardState.NOBODY);
     }
 
-    /** Returns whether the host has stored the term, and tries again if not. */
-    boolean vouches() {
-        termKept = termKept || host.keep(term, vote);
-        return termKept;
+    /** Returns whether the term is persisted, retrying the write if necessary. */
+    boolean persistTerm() {
+        termPersisted = termPersisted || host.persist(term, vote);
+        return termPersisted;
     }
 
-    /** Gives this member's only vote in a term, if the host stores it. Returns whether it did. */
+    /** Persists and casts this member's only vote in a term. Returns false if it could not be persisted. */
     boolean vote(long inTerm, long candidate) {
-        if (!host.keep(inTerm, candidate)) {
+        if (!host.persist(inTerm, candidate)) {
             return false;
         }
-        termKept = true;
-        begin(inTerm, candidate);
+        termPersisted = true;
+        setTerm(inTerm, candidate);
         host.observe(new ElectionEvent.Voted(inTerm, candidate));
         return true;
     }
 
-    private void begin(long inTerm, long candidate) {
+    private void setTerm(long inTerm, long candidate) {
         if (inTerm > term) {
-            followed.lapse();
+            followed.reset();
         }
         term = inTerm;
         vote = candidate;
@@ -261,22 +261,20 @@ final class ElectionContext {
         queue.send(to, message);
     }
 
-    /**
-     * Relays a message to the members in its slice, if this member holds the configuration that the slice refers to.
-     */
-    void passOn(ElectionMessage.Circular circular) {
+    /** Forwards a message to the members in its slice, if this member has the configuration that the slice indexes. */
+    void forward(ElectionMessage.Relayable circular) {
         if (!circular.slice().isEmpty()
                 && circular.term() >= term
                 && circular.stamp().equals(configuration.stamp())) {
-            for (int place = 0; place < configuration.members().size(); place++) {
-                if (circular.slice().contains(place)) {
-                    send(configuration.members().at(place), circular.passedOn());
+            for (int index = 0; index < configuration.members().size(); index++) {
+                if (circular.slice().contains(index)) {
+                    send(configuration.members().at(index), circular.forwarded());
                 }
             }
         }
     }
 
-    void refuse(long from, ElectionMessage message, ElectionRefusal reason) {
+    void reject(long from, ElectionMessage message, ElectionRefusal reason) {
         host.observe(new ElectionEvent.Refused(from, message, reason));
     }
 }

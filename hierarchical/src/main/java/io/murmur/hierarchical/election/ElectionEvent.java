@@ -3,24 +3,22 @@ package io.murmur.hierarchical.election;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Stamp;
 
-/**
- * Everything that happens in an election, as an observer learns of it. Durations are in nanoseconds of the host's time.
- */
+/** An observable event of an election. Durations are in nanoseconds of the host's clock. */
 public sealed interface ElectionEvent {
-    /** This member began to ask whether it could win a term. */
+    /** This member started a pre-vote for a term. */
     record Asked(long term) implements ElectionEvent {}
 
-    /** This member stood as a candidate in a term. */
+    /** This member started a term as a candidate. */
     record Stood(long term) implements ElectionEvent {}
 
     /**
      * This member won a term.
      *
-     * @param candidacyNanos from standing to winning
+     * @param candidacyNanos the time from becoming a candidate to winning
      */
     record BecameLeader(long term, long candidacyNanos) implements ElectionEvent {}
 
-    /** This member acts as leader from now on, since a quorum granted it a lease. */
+    /** A quorum granted this leader its first lease of the term, so it may act. */
     record LeaseBegan(long term) implements ElectionEvent {}
 
     /** This member stopped leading. */
@@ -28,33 +26,31 @@ public sealed interface ElectionEvent {
 
     /** Why a leader steps down. */
     enum Reason {
-        /** No quorum acknowledged a heartbeat in time. */
+        /** The lease expired before a quorum acknowledged a heartbeat. */
         LEASE_ENDED,
-        /** A member of the group, or another leader, is in a higher term. */
+        /** A member or another leader is in a higher term. */
         HIGHER_TERM,
-        /** The leader handed over. */
+        /** The leader transferred leadership. */
         HANDED_OVER,
-        /** The leader left, or its host stores nothing, and there was no successor. */
+        /** The leader left or could not persist its state, and had no successor. */
         LEFT
     }
 
-    /** The leader named its successor. */
+    /** This member transferred leadership to a successor. */
     record HandedOver(long term, long successor) implements ElectionEvent {}
 
-    /** This member learnt the leader of a term. */
+    /** This member learned the leader of a term. */
     record Followed(long term, long leader) implements ElectionEvent {}
 
-    /** This member gave its vote in a term. */
+    /** This member cast its vote in a term. */
     record Voted(long term, long candidate) implements ElectionEvent {}
 
-    /** This member holds another configuration. */
+    /** This member adopted a new configuration. */
     record Configured(Configuration configuration) implements ElectionEvent {}
 
-    /**
-     * This member learnt that a newer configuration does not contain it. It stays out until a leader counts it again.
-     */
+    /** A newer configuration excludes this member. It does not campaign until a leader adds it again. */
     record Removed(Stamp stamp) implements ElectionEvent {}
 
-    /** A message was refused and changed nothing. */
+    /** A message was rejected and had no effect. */
     record Refused(long from, ElectionMessage message, ElectionRefusal reason) implements ElectionEvent {}
 }

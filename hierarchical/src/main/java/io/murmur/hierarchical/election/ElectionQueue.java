@@ -6,35 +6,34 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a member's election messages, within a limit on datagrams that holds whatever happens. Messages above the limit
- * wait in their order. No election message becomes wrong by arriving late. The queue takes hardly any memory between
- * two heartbeats.
+ * Rate-limits a member's outgoing election messages. Messages over the limit are queued in order; delay never makes an
+ * election message unsafe. Uses almost no memory between heartbeats.
  */
 final class ElectionQueue {
-    /** The most datagrams within {@link #WINDOW_NANOS} of true time. */
+    /** The maximum number of datagrams in any {@link #WINDOW_NANOS} of real time. */
     static final int DATAGRAMS_MAX = 24;
 
     static final long WINDOW_NANOS = 200_000_000L;
 
-    /** The time until the next attempt if the host allows no more datagrams. */
-    private static final long WAIT_NANOS = 50_000_000L;
+    /** The retry delay when the host's own send limit is reached. */
+    private static final long RETRY_NANOS = 50_000_000L;
 
     private static final int WAITING_MAX = 128;
 
     private static final long[] NEVER = {};
 
     private final ElectionContext context;
-    /** Null while nothing waits. */
-    private @Nullable ArrayDeque<Letter> waiting;
-    /** When the datagrams left that count against the limit. */
+    /** Null while empty. */
+    private @Nullable ArrayDeque<Pending> waiting;
+    /** The send times of the datagrams in the current window. */
     private long[] sentNanos = NEVER;
 
     private int sent;
-    private long turn;
+    private long timerToken;
 
-    private record Letter(long to, ElectionMessage message) {
-        boolean isAskedBy(long member) {
-            return message instanceof ElectionMessage.Circular circular
+    private record Pending(long to, ElectionMessage message) {
+        boolean isRequestFrom(long member) {
+            return message instanceof ElectionMessage.Relayable circular
                     && circular.origin() == member
                     && !(message instanceof ElectionMessage.Transfer);
         }
@@ -44,76 +43,78 @@ final class ElectionQueue {
         this.context = context;
     }
 
-    /** Sends a message now, or as soon as the limit allows. If the queue is full the message is lost. */
+    /** Sends a message as soon as the limit allows. Drops it if the queue is full. */
     void send(long to, ElectionMessage message) {
-        ArrayDeque<Letter> before = waiting;
-        if (before != null) {
-            if (before.size() < WAITING_MAX) {
-                before.add(new Letter(to, message));
+        ArrayDeque<Pending> queued = waiting;
+        if (queued != null) {
+            if (queued.size() < WAITING_MAX) {
+                queued.add(new Pending(to, message));
             }
-        } else if (!isFree() || !dispatch(to, message)) {
+        } else if (!hasCapacity() || !dispatch(to, message)) {
             waiting = new ArrayDeque<>();
-            waiting.add(new Letter(to, message));
-            plan();
+            waiting.add(new Pending(to, message));
+            scheduleRetry();
         }
     }
 
-    /** Drops the questions of this member that still wait, since it has a new role or asks anew. */
+    /** Drops this member's queued vote requests and heartbeats, which a new role or round supersedes. */
     void withdraw() {
         if (waiting != null) {
-            waiting.removeIf(letter -> letter.isAskedBy(context.id));
+            waiting.removeIf(pending -> pending.isRequestFrom(context.id));
             waiting = waiting.isEmpty() ? null : waiting;
         }
     }
 
     void fire(long token) {
-        ArrayDeque<Letter> before = waiting;
-        if (token != turn || before == null) {
+        ArrayDeque<Pending> queued = waiting;
+        if (token != timerToken || queued == null) {
             return;
         }
-        Letter next = before.peek();
-        while (next != null && isFree() && dispatch(next.to, next.message)) {
-            before.remove();
-            next = before.peek();
+        Pending next = queued.peek();
+        while (next != null && hasCapacity() && dispatch(next.to, next.message)) {
+            queued.remove();
+            next = queued.peek();
         }
         if (next != null) {
-            plan();
+            scheduleRetry();
         } else {
             waiting = null;
         }
     }
 
     /**
-     * Plans the next attempt: when the oldest datagram leaves the window, or a little later if the host refused one.
+     * Schedules a retry: when the oldest datagram leaves the window, or after a short delay if the host declined to
+     * send.
      */
-    private void plan() {
-        turn = context.schedule(sent < DATAGRAMS_MAX ? WAIT_NANOS : sentNanos[0] + windowNanos() - context.nowNanos);
+    private void scheduleRetry() {
+        timerToken =
+                context.schedule(sent < DATAGRAMS_MAX ? RETRY_NANOS : sentNanos[0] + windowNanos() - context.nowNanos);
     }
 
     private long windowNanos() {
         return (long) (WINDOW_NANOS * (1 + context.settings.clockDrift()));
     }
 
-    private boolean isFree() {
+    private boolean hasCapacity() {
         long sinceNanos = context.nowNanos - windowNanos();
-        int over = 0;
-        while (over < sent && sentNanos[over] <= sinceNanos) {
-            over++;
+        int expired = 0;
+        while (expired < sent && sentNanos[expired] <= sinceNanos) {
+            expired++;
         }
-        sent -= over;
-        System.arraycopy(sentNanos, over, sentNanos, 0, sent);
+        sent -= expired;
+        System.arraycopy(sentNanos, expired, sentNanos, 0, sent);
         sentNanos = sent == 0 ? NEVER : sentNanos;
         return sent < DATAGRAMS_MAX;
     }
 
     private boolean dispatch(long to, ElectionMessage message) {
-        boolean gone = context.host.send(to, message);
-        if (gone) {
+        boolean accepted = context.host.send(to, message);
+        if (accepted) {
             if (sent == sentNanos.length) {
                 sentNanos = Arrays.copyOf(sentNanos, Math.clamp(2L * sent, 1, DATAGRAMS_MAX));
             }
             sentNanos[sent++] = context.nowNanos;
         }
-        return gone;
+        return accepted;
     }
 }

@@ -1,37 +1,35 @@
 package io.murmur.hierarchical.election;
 
-/** Why a message was refused. It changed nothing. */
+/** Why an election message was rejected. The constants' names are exported as telemetry attribute values. */
 public enum ElectionRefusal {
-    /** The message is about another group. */
+    /** The message is for another group. */
     FOREIGN_GROUP,
-    /**
-     * The sender or the origin is this member itself, or is no member: neither the configuration nor the host knows it.
-     */
+    /** The sender or origin is this member itself, or is in neither the configuration nor the observed membership. */
     STRANGER,
-    /** A relay passed the message on, and asks for more relaying. */
+    /** A relayed message requests further relaying. */
     SECOND_HAND,
-    /** The message is from an earlier term, or from one whose leader has handed over. */
+    /** The message is from an earlier term, or from a term whose leader has transferred leadership. */
     STALE_TERM,
-    /** A later heartbeat of the leader arrived before. */
+    /** A later heartbeat has already arrived. */
     STALE_ROUND,
-    /** The sender's configuration is older than this member's, or is not newer where it had to be. */
+    /** The sender's configuration is older than this member's, or is not newer although it must be. */
     STALE_CONFIGURATION,
-    /** A lease runs: this member leads, has granted a lease, or may have granted one before it restarted. */
+    /** A lease is in force: this member leads, has granted a lease, or may have granted one before restarting. */
     LEASE,
-    /** This member has voted for another one in the term. */
+    /** This member has voted for another candidate in the term. */
     VOTED,
-    /** This member asks for votes itself, and goes before the sender. */
+    /** This member is campaigning too, and takes precedence over the sender. */
     OUTRANKED,
-    /** This member's host lost what it was to keep, or cannot keep anything now, so the member does not vote. */
+    /** This member cannot vote because its hard state was lost or cannot be persisted. */
     ABSTAINS,
     /** The term has another leader. */
     SECOND_LEADER,
-    /** The lease is longer than the group's. */
+    /** The requested lease is longer than the configured one. */
     LEASE_TOO_LONG,
-    /** The configuration does not contain the leader that sent it, or the relay. */
+    /** The heartbeat's configuration excludes its leader or its relay. */
     LEADER_OUTSIDE,
-    /** Nobody waits for this answer, or a relay answers for members that it was not asked to reach. */
+    /** The response matches no pending request, or a relay acknowledges for members outside its slice. */
     UNASKED,
-    /** The sender hands over, but is not the leader. */
+    /** A leadership transfer came from a member that is not the leader. */
     NOT_THE_LEADER
 }

@@ -3,21 +3,21 @@ package io.murmur.hierarchical.election;
 import io.murmur.hierarchical.wire.ElectionMessage;
 
 /**
- * The settings of an election. The lease must be the same in the whole group. A member grants no longer one than its
- * own, and after a restart it waits for as long as the lease that it may have granted.
+ * The settings of an election. All members must use the same lease: a member grants no lease longer than its own
+ * setting, and waits that long after a restart.
  *
- * @param heartbeatNanos between two heartbeats of a leader; 1 ms at least
- * @param leaseNanos for so long a follower that acknowledged a heartbeat votes for nobody else, by its own clock; up to
- *     a minute (Gray and Cheriton 1989)
- * @param clockDrift how far a clock may run from true time in either direction, as a share of that time; 0..0.5
- * @param candidacyNanos how long a candidacy, and the pre-vote before it, each wait for a quorum; 1 ms at least
- * @param stepNanos between the turns of two deputies to stand; 1 ms at least
- * @param spreadNanos the time over which the turns of the other members are spread at random, and again by priority; 0
- *     or more (Raft's randomised timeouts: Ongaro 2014, section 3.4)
- * @param handOverMargin a leader hands over to a member whose priority is higher by so much; 1 at least
- * @param handOverAfterNanos how long a leader leads before it hands over to a higher priority; 0 or more
- * @param directMax a member speaks to so many others directly, and to more of them through relays; 1 at least
- * @param collectNanos how long a relay waits for the answers of its slice; 1 ms at least
+ * @param heartbeatNanos the heartbeat interval; at least 1 ms
+ * @param leaseNanos how long a follower votes for no other member after acknowledging a heartbeat, on its own clock; at
+ *     most a minute (Gray and Cheriton 1989)
+ * @param clockDrift the maximum error of a clock's rate, as a fraction; 0..0.5
+ * @param candidacyNanos the timeout of the pre-vote, and of the vote; at least 1 ms
+ * @param stepNanos the difference between the election timeouts of consecutive deputies; at least 1 ms
+ * @param spreadNanos the range of the other members' random delay, and of their delay by priority; 0 or more
+ *     (randomised election timeouts: Ongaro 2014, section 3.4)
+ * @param handOverMargin the priority advantage that triggers a leadership transfer; at least 1
+ * @param handOverAfterNanos the minimum tenure before such a transfer; 0 or more
+ * @param directMax the maximum number of peers that a member contacts without relays; at least 1
+ * @param collectNanos how long a relay waits for acknowledgements from its slice; at least 1 ms
  */
 public record ElectionSettings(
         long heartbeatNanos,
@@ -34,23 +34,27 @@ public record ElectionSettings(
     private static final double CLOCK_DRIFT_MAX = 0.5;
 
     /**
-     * Checks the bounds.
+     * Validates the settings.
      *
-     * @throws IllegalArgumentException if one is broken, or if a lease shortened for drift has no room for two
-     *     heartbeats and the collecting of their answers
+     * @throws IllegalArgumentException if a value is out of range, or if the lease, shortened for drift, does not cover
+     *     two heartbeats and the collection of their acknowledgements
      */
     public ElectionSettings {
         require(leaseNanos >= 1 && leaseNanos <= ElectionMessage.LEASE_NANOS_MAX, "a lease of up to a minute");
-        require(clockDrift >= 0 && clockDrift <= CLOCK_DRIFT_MAX, "a drift of 0..0.5");
-        require(heartbeatNanos >= MILLI, "a millisecond between heartbeats");
-        require(collectNanos >= MILLI && directMax >= 1, "time to relay");
+        require(clockDrift >= 0 && clockDrift <= CLOCK_DRIFT_MAX, "a clock drift of 0 to 0.5");
+        require(heartbeatNanos >= MILLI, "a heartbeat interval of at least 1ms");
+        require(collectNanos >= MILLI && directMax >= 1, "a relay timeout of at least 1ms and a direct peer");
         require(2 * (heartbeatNanos + collectNanos) <= shortened(leaseNanos, clockDrift), "a lease of two heartbeats");
-        require(candidacyNanos >= MILLI && stepNanos >= MILLI && spreadNanos >= 0, "time to stand");
-        require(candidacyNanos <= leaseNanos && stepNanos <= leaseNanos && spreadNanos <= leaseNanos, "haste");
-        require(handOverMargin >= 1 && handOverAfterNanos >= 0, "a reason to hand over");
+        require(candidacyNanos >= MILLI && stepNanos >= MILLI && spreadNanos >= 0, "timeouts of at least 1ms");
+        require(
+                candidacyNanos <= leaseNanos && stepNanos <= leaseNanos && spreadNanos <= leaseNanos,
+                "timeouts no longer than the lease");
+        require(
+                handOverMargin >= 1 && handOverAfterNanos >= 0,
+                "a positive handOverMargin and a non-negative handOverAfter");
     }
 
-    /** Returns the settings for a local network: a dead leader is replaced in about a second. */
+    /** Returns the defaults for a local network, which replace a failed leader in about a second. */
     public static ElectionSettings lan() {
         return new ElectionSettings(
                 500 * MILLI,
@@ -66,9 +70,9 @@ public record ElectionSettings(
     }
 
     /**
-     * Returns how long a leader acts on a lease, by its own clock, from the moment it sends the heartbeat. In the worst
-     * case its own clock is slow and the follower's is fast. What the leader measures as d then takes d / (1 - drift),
-     * and the follower's lease ends after lease / (1 + drift).
+     * Returns how long a leader may act after sending a heartbeat, on its own clock. In the worst case the leader's
+     * clock is slow and the follower's is fast: the leader's interval d lasts d / (1 - drift), and the follower's lease
+     * lasts lease / (1 + drift).
      */
     public long actingNanos() {
         return shortened(leaseNanos, clockDrift);
@@ -78,8 +82,8 @@ public record ElectionSettings(
         return (long) (leaseNanos * (1 - drift) / (1 + drift));
     }
 
-    private static void require(boolean holds, String what) {
-        if (!holds) {
+    private static void require(boolean condition, String what) {
+        if (!condition) {
             throw new IllegalArgumentException("an election needs " + what);
         }
     }

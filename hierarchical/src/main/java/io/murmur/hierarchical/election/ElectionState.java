@@ -2,12 +2,12 @@ package io.murmur.hierarchical.election;
 
 /** The roles of a member, named as in Raft (Ongaro 2014, sections 3.3 and 9.6). */
 public enum ElectionState {
-    /** Follows a leader, or waits for one. A deputy is a follower that the leader named. */
+    /** Follows a leader, or waits for one. Deputies are followers too. */
     FOLLOWER,
-    /** Asks whether it could win a term. */
+    /** Runs a pre-vote to find out whether it could win the next term. */
     PRE_CANDIDATE,
-    /** Asks for votes. */
+    /** Requests votes. */
     CANDIDATE,
-    /** Has the votes of a quorum, and may act while a quorum's leases run. */
+    /** Has won the term, and may act while a quorum's leases are valid. */
     LEADER
 }

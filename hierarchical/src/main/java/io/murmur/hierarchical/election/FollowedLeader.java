@@ -5,21 +5,22 @@ import io.murmur.hierarchical.wire.Ids;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader that a member follows in the current term: what it last said, and the lease that this member granted it.
+ * A member's view of the current term's leader, and the lease granted to it. Handles heartbeats and leadership
+ * transfers.
  */
 final class FollowedLeader {
     final GrantedLease lease = new GrantedLease();
 
-    /** The members that stand first if the leader fails, in this order. */
+    /** The members that campaign first if the leader fails, in order. */
     Ids deputies = Ids.NONE;
 
     private final ElectionContext context;
     private long leader = HardState.NOBODY;
-    /** The leader of the term has handed over, so its earlier heartbeats are void. */
-    private boolean handedOver;
+    /** Whether the term's leader has transferred leadership, which voids its heartbeats. */
+    private boolean transferred;
 
     private int round;
-    /** Null until this member has to relay a heartbeat. */
+    /** Null until this member relays a heartbeat. */
     private @Nullable Relay relay;
 
     FollowedLeader(ElectionContext context) {
@@ -30,42 +31,42 @@ final class FollowedLeader {
         return leader;
     }
 
-    /** Begins a new term, which has no leader yet. A lease that was granted before still binds this member. */
-    void lapse() {
+    /** Resets for a new term. A lease that was already granted remains binding. */
+    void reset() {
         leader = HardState.NOBODY;
-        handedOver = false;
+        transferred = false;
         round = 0;
     }
 
-    /** Notes that this member itself won the current term. */
+    /** Records that this member won the current term. */
     void lead() {
         leader = context.id;
         context.failures = 0;
     }
 
     /**
-     * Notes that the current term has no leader any more.
+     * Records that the current term has lost its leader.
      *
-     * @param byItsOwnWord whether the leader handed over
+     * @param byTransfer whether the leader transferred leadership
      */
-    void loseLeader(boolean byItsOwnWord) {
+    void loseLeader(boolean byTransfer) {
         leader = HardState.NOBODY;
-        handedOver |= byItsOwnWord;
+        transferred |= byTransfer;
     }
 
     // --- heartbeats ------------------------------------------------------------------------------------------------
 
-    /** Returns why a heartbeat is refused, or null. */
+    /** Returns why a heartbeat is rejected, or null. */
     @Nullable
-    ElectionRefusal objection(long from, ElectionMessage.Heartbeat heartbeat) {
-        boolean present = heartbeat.term() == context.term();
-        if (heartbeat.term() < context.term() || (present && handedOver)) {
+    ElectionRefusal validate(long from, ElectionMessage.Heartbeat heartbeat) {
+        boolean currentTerm = heartbeat.term() == context.term();
+        if (heartbeat.term() < context.term() || (currentTerm && transferred)) {
             return ElectionRefusal.STALE_TERM;
         }
-        if (present && leader != HardState.NOBODY && leader != heartbeat.origin()) {
+        if (currentTerm && leader != HardState.NOBODY && leader != heartbeat.origin()) {
             return ElectionRefusal.SECOND_LEADER;
         }
-        if (present && heartbeat.round() < round) {
+        if (currentTerm && heartbeat.round() < round) {
             return ElectionRefusal.STALE_ROUND;
         }
         if (heartbeat.leaseNanos() > context.settings.leaseNanos()) {
@@ -77,51 +78,50 @@ final class FollowedLeader {
     }
 
     /**
-     * Follows a leader and grants it a lease, unless the heartbeat is refused. The leader of an earlier term is told
-     * the current one.
+     * Follows the leader and grants it a lease, unless the heartbeat is rejected. A stale leader is sent the current
+     * term.
      */
-    void follow(long from, ElectionMessage.Heartbeat heartbeat) {
-        ElectionRefusal objection = objection(from, heartbeat);
-        if (objection != null) {
-            context.refuse(from, heartbeat, objection);
-            if (heartbeat.term() < context.term() && context.vouches()) {
+    void onHeartbeat(long from, ElectionMessage.Heartbeat heartbeat) {
+        ElectionRefusal rejection = validate(from, heartbeat);
+        if (rejection != null) {
+            context.reject(from, heartbeat, rejection);
+            if (heartbeat.term() < context.term() && context.persistTerm()) {
                 acknowledge(heartbeat.origin(), heartbeat);
             }
-        } else if (isPresent(heartbeat)) {
-            answer(from, heartbeat);
+        } else if (isDuplicate(heartbeat)) {
+            respond(from, heartbeat);
         } else {
             learn(heartbeat);
-            lease.give(leader, context.nowNanos + heartbeat.leaseNanos());
-            answer(from, heartbeat);
+            lease.grant(leader, context.nowNanos + heartbeat.leaseNanos());
+            respond(from, heartbeat);
             context.enter(new Follower(context));
         }
     }
 
     /**
-     * Returns whether this member has granted the lease of that round already. The answer may have been lost, so it is
-     * repeated.
+     * Returns whether this round's lease is already granted. The acknowledgement may have been lost, so it is repeated.
      */
-    private boolean isPresent(ElectionMessage.Heartbeat heartbeat) {
+    private boolean isDuplicate(ElectionMessage.Heartbeat heartbeat) {
         return heartbeat.term() == context.term() && heartbeat.round() == round;
     }
 
-    /** Takes the leader's term, deputies and configuration. */
+    /** Adopts the leader's term, deputies and configuration. */
     private void learn(ElectionMessage.Heartbeat heartbeat) {
         if (heartbeat.term() > context.term()) {
-            context.raise(heartbeat.term());
+            context.advanceTerm(heartbeat.term());
         }
         round = heartbeat.round();
         relay = relay != null && relay.isComplete() ? null : relay;
         context.failures = 0;
-        context.takePartAgain();
-        context.early = null;
+        context.clearRemoval();
+        context.deferredVote = null;
         if (leader != heartbeat.origin()) {
             leader = heartbeat.origin();
             deputies = deputies.without(leader);
             context.host.observe(new ElectionEvent.Followed(context.term(), leader));
         }
         if (heartbeat.deputies().size() > 0 && !heartbeat.deputies().equals(deputies)) {
-            deputies = context.host.shared(heartbeat.deputies());
+            deputies = context.host.intern(heartbeat.deputies());
         }
         Configuration theirs = new Configuration(heartbeat.stamp(), heartbeat.electorate());
         if (theirs.members().size() > 0 && context.configuration().stamp().isBefore(theirs.stamp())) {
@@ -130,19 +130,19 @@ final class FollowedLeader {
     }
 
     /**
-     * Acknowledges a heartbeat. A relay first passes it on, if it holds the configuration that the slice refers to, and
-     * answers for all. If the host has not stored the term there is no answer: after a crash this member could grant a
-     * lease to the leader of an earlier term.
+     * Acknowledges a heartbeat. A relay that has the slice's configuration forwards the heartbeat and acknowledges for
+     * the slice. Sends nothing until the term is persisted: after a crash, this member could otherwise grant a lease to
+     * an earlier term's leader.
      */
-    private void answer(long to, ElectionMessage.Heartbeat heartbeat) {
-        if (!context.vouches()) {
-            context.refuse(to, heartbeat, ElectionRefusal.ABSTAINS);
+    private void respond(long to, ElectionMessage.Heartbeat heartbeat) {
+        if (!context.persistTerm()) {
+            context.reject(to, heartbeat, ElectionRefusal.ABSTAINS);
         } else if (heartbeat.slice().isEmpty()
                 || !context.configuration().stamp().equals(heartbeat.stamp())) {
             acknowledge(to, heartbeat);
         } else if (relay == null || !relay.isOf(heartbeat)) {
             relay = new Relay(context, heartbeat);
-            relay.passOn(heartbeat);
+            relay.forward(heartbeat);
         }
     }
 
@@ -157,10 +157,10 @@ final class FollowedLeader {
                         context.priority));
     }
 
-    /** Takes the acknowledgement of a heartbeat that this member relayed. */
-    void collect(long from, ElectionMessage.HeartbeatAck ack) {
-        if (relay == null || !relay.take(from, ack)) {
-            context.refuse(from, ack, ElectionRefusal.UNASKED);
+    /** Handles the acknowledgement of a heartbeat that this member relayed. */
+    void onAck(long from, ElectionMessage.HeartbeatAck ack) {
+        if (relay == null || !relay.onAck(from, ack)) {
+            context.reject(from, ack, ElectionRefusal.UNASKED);
         }
     }
 
@@ -170,21 +170,21 @@ final class FollowedLeader {
         }
     }
 
-    // --- hand-over -------------------------------------------------------------------------------------------------
+    // --- leadership transfer ---------------------------------------------------------------------------------------
 
-    /** Takes the leader's hand-over. The successor stands at once, the others leave it some time. */
-    void release(ElectionMessage.Transfer transfer) {
+    /** Handles a leadership transfer. The successor campaigns immediately, and the other members hold back. */
+    void onTransfer(ElectionMessage.Transfer transfer) {
         if (transfer.term() < context.term()) {
-            context.refuse(transfer.origin(), transfer, ElectionRefusal.STALE_TERM);
+            context.reject(transfer.origin(), transfer, ElectionRefusal.STALE_TERM);
         } else if (transfer.term() > context.term() || leader != transfer.origin()) {
-            context.refuse(transfer.origin(), transfer, ElectionRefusal.NOT_THE_LEADER);
+            context.reject(transfer.origin(), transfer, ElectionRefusal.NOT_THE_LEADER);
         } else {
-            context.passOn(transfer);
+            context.forward(transfer);
             loseLeader(true);
-            lease.give(HardState.NOBODY, context.nowNanos);
+            lease.grant(HardState.NOBODY, context.nowNanos);
             context.defer();
-            boolean stands = transfer.successor() == context.id && context.mayStand();
-            context.enter(stands ? new Candidate(context, context.term() + 1) : new Follower(context));
+            boolean campaigns = transfer.successor() == context.id && context.mayCampaign();
+            context.enter(campaigns ? new Candidate(context, context.term() + 1) : new Follower(context));
         }
     }
 }

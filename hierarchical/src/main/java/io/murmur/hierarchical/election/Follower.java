@@ -4,15 +4,15 @@ import io.murmur.hierarchical.wire.ElectionMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a leader while its lease runs, and then waits for its own turn to stand. Raft makes all members wait for a
- * random time (Ongaro 2014, section 3.4). Here the deputies that the leader named have the first turns, in their order,
- * so that a new leader is found fast and without rivals. The others wait for a random time after them.
+ * Follows a leader until its lease expires, then campaigns after an election timeout. Raft randomises every timeout
+ * (Ongaro 2014, section 3.4). Here the deputies get the shortest timeouts, in order, so that failover is fast and
+ * uncontested. The other members get random timeouts after theirs.
  */
 final class Follower implements Role {
     private static final int DOUBLINGS_MAX = 16;
 
     private final ElectionContext context;
-    private long standNanos;
+    private long campaignNanos;
 
     Follower(ElectionContext context) {
         this.context = context;
@@ -31,92 +31,92 @@ final class Follower implements Role {
     @Override
     public void enter() {
         long boundNanos = Math.max(context.followed.lease.untilNanos(), context.deferredUntilNanos);
-        standNanos = Math.max(context.nowNanos, boundNanos) + turnNanos() + setbackNanos();
-        plan();
+        campaignNanos = Math.max(context.nowNanos, boundNanos) + timeoutNanos() + backoffNanos();
+        resetTimer();
     }
 
-    private void plan() {
-        context.putOff(Math.min(standNanos, context.voter().dueNanos()) - context.nowNanos);
+    private void resetTimer() {
+        context.postponeTimer(Math.min(campaignNanos, context.voter().dueNanos()) - context.nowNanos);
     }
 
     /**
-     * Returns how long after the end of the lease this member stands: a deputy by its place, the others after all
-     * deputies, earlier with higher priority, and spread at random.
+     * Returns the election timeout, counted from lease expiry. Deputies go by rank. The others follow, earlier for a
+     * higher priority, with jitter.
      */
-    private long turnNanos() {
+    private long timeoutNanos() {
         ElectionSettings settings = context.settings;
-        if (context.isFirst()) {
+        if (context.isInitialCandidate()) {
             return 0;
         }
-        int place = context.followed.deputies.indexOf(context.id);
-        if (place >= 0) {
-            return (place + 1) * settings.stepNanos();
+        int rank = context.followed.deputies.indexOf(context.id);
+        if (rank >= 0) {
+            return (rank + 1) * settings.stepNanos();
         }
         long spread = settings.spreadNanos();
         long behind = spread * (ElectionMessage.PRIORITY_MAX - context.priority) / ElectionMessage.PRIORITY_MAX;
         long deputiesNanos = (context.followed.deputies.size() + 1) * settings.stepNanos();
-        return deputiesNanos + behind + (long) (context.random.nextDouble() * Math.max(spread, rivalsNanos()));
+        return deputiesNanos + behind + (long) (context.random.nextDouble() * Math.max(spread, jitterNanos()));
     }
 
     /**
-     * Returns a random delay that grows with each failed candidacy. So rivals fall out of step, and a minority asks
-     * less and less often.
+     * Returns a random backoff that grows with each failed campaign. It desynchronises rivals and slows down a
+     * minority's retries.
      */
-    private long setbackNanos() {
-        if (context.failures == 0 || context.isFirst()) {
+    private long backoffNanos() {
+        if (context.failures == 0 || context.isInitialCandidate()) {
             return 0;
         }
-        long most = context.settings.stepNanos() << Math.min(context.failures, DOUBLINGS_MAX);
+        long max = context.settings.stepNanos() << Math.min(context.failures, DOUBLINGS_MAX);
         return (long)
-                (context.random.nextDouble() * Math.min(most, Math.max(context.settings.leaseNanos(), rivalsNanos())));
+                (context.random.nextDouble() * Math.min(max, Math.max(context.settings.leaseNanos(), jitterNanos())));
     }
 
-    /** Returns a time over which about one member stands in each step, if all choose their moment at random. */
-    private long rivalsNanos() {
+    /** Returns the jitter range in which about one member campaigns per step. */
+    private long jitterNanos() {
         return context.configuration().members().size() * context.settings.stepNanos();
     }
 
     @Override
-    public @Nullable ElectionRefusal claim(ElectionMessage.PreVote against) {
+    public @Nullable ElectionRefusal veto(ElectionMessage.PreVote against) {
         return null;
     }
 
-    /** Answers. A refused question may be due again before this member's turn. */
+    /** Responds, and wakes early if a denied request must be reconsidered before the election timeout. */
     @Override
-    public void preVote(ElectionMessage.PreVote ask) {
-        Role.super.preVote(ask);
-        wakeForWhatIsDue();
+    public void onPreVote(ElectionMessage.PreVote request) {
+        Role.super.onPreVote(request);
+        rescheduleIfDeferred();
     }
 
     @Override
-    public void vote(ElectionMessage.Vote ask) {
-        Role.super.vote(ask);
-        wakeForWhatIsDue();
+    public void onVote(ElectionMessage.Vote request) {
+        Role.super.onVote(request);
+        rescheduleIfDeferred();
     }
 
-    private void wakeForWhatIsDue() {
-        if (context.role() == this && context.voter().dueNanos() < standNanos) {
-            plan();
+    private void rescheduleIfDeferred() {
+        if (context.role() == this && context.voter().dueNanos() < campaignNanos) {
+            resetTimer();
         }
     }
 
     @Override
     public void fire() {
-        ElectionMessage.Question due = context.voter().due();
+        ElectionMessage.VoteRequest due = context.voter().due();
         if (due != null) {
-            plan();
-            answer(due);
-        } else if (context.nowNanos < standNanos) {
-            plan();
-        } else if (context.mayStand()) {
+            resetTimer();
+            reconsider(due);
+        } else if (context.nowNanos < campaignNanos) {
+            resetTimer();
+        } else if (context.mayCampaign()) {
             context.enter(new PreCandidate(context));
         }
     }
 
-    private void answer(ElectionMessage.Question due) {
+    private void reconsider(ElectionMessage.VoteRequest due) {
         switch (due) {
-            case ElectionMessage.PreVote ask -> preVote(ask);
-            case ElectionMessage.Vote ask -> vote(ask);
+            case ElectionMessage.PreVote request -> onPreVote(request);
+            case ElectionMessage.Vote request -> onVote(request);
         }
     }
 }

@@ -1,61 +1,61 @@
 package io.murmur.hierarchical.election;
 
-/** What a leader knows of one other member. */
+/** A leader's record of one follower. */
 final class FollowerProgress {
     final long id;
-    /** Its place in the leader's configuration. */
-    int place;
+    /** The follower's index in the leader's configuration. */
+    int index;
 
-    boolean heard;
-    /** When the last heartbeat was sent that it acknowledged. */
+    boolean responded;
+    /** The send time of the latest heartbeat that it acknowledged. */
     long sentNanos;
-    /** The number of the configuration that it holds; 0 if that is not one of this leader's. */
+    /** The number of its configuration; 0 if that is from another term. */
     int number;
 
     int priority;
     /**
-     * It has not answered: it did not vote for this leader, or was to relay and has been silent since. Others relay
-     * first.
+     * Whether it did not vote for this leader, or has not responded since it was chosen as a relay. Such members relay
+     * last.
      */
-    boolean tired;
-    /** It relayed a moment ago, and has sent enough. */
-    boolean spent;
-    /** The last round that it was to relay; 0 if there was none. */
-    int relayed;
-    /** The last round in which it got the heartbeat directly, apart from its slice; 0 if there was none. */
-    int apart;
+    boolean unresponsive;
+    /** Whether it has just relayed, and so has used up part of its send limit. */
+    boolean justRelayed;
+    /** The last round in which it was chosen as a relay, or 0. */
+    int relayRound;
+    /** The last round in which the leader sent it the heartbeat directly, outside its slice, or 0. */
+    int directRound;
 
     FollowerProgress(long id) {
         this.id = id;
     }
 
-    void acknowledged(long heartbeatNanos, int holding, int itsPriority) {
-        sentNanos = heard ? Math.max(sentNanos, heartbeatNanos) : heartbeatNanos;
-        number = holding;
-        priority = itsPriority;
-        heard = true;
-        tired = false;
-        spent = false;
+    void acknowledged(long heartbeatNanos, int configurationNumber, int reportedPriority) {
+        sentNanos = responded ? Math.max(sentNanos, heartbeatNanos) : heartbeatNanos;
+        number = configurationNumber;
+        priority = reportedPriority;
+        responded = true;
+        unresponsive = false;
+        justRelayed = false;
     }
 
-    boolean heardSince(long nanos) {
-        return heard && sentNanos >= nanos;
+    boolean respondedSince(long nanos) {
+        return responded && sentNanos >= nanos;
     }
 
     /**
-     * Returns whether this member is the better relay. Members that answer come first: those heard of last, then those
-     * with higher priority. Silent ones take turns.
+     * Returns whether this follower is the better relay. Responsive members come first, by latest acknowledgement and
+     * then by priority. Unresponsive members take turns.
      */
     boolean relaysBetterThan(FollowerProgress other) {
-        if (tired != other.tired) {
-            return other.tired;
+        if (unresponsive != other.unresponsive) {
+            return other.unresponsive;
         }
-        if (tired && relayed != other.relayed) {
-            return relayed < other.relayed;
+        if (unresponsive && relayRound != other.relayRound) {
+            return relayRound < other.relayRound;
         }
-        if (heard != other.heard || sentNanos != other.sentNanos) {
-            return heard && (!other.heard || sentNanos > other.sentNanos);
+        if (responded != other.responded || sentNanos != other.sentNanos) {
+            return responded && (!other.responded || sentNanos > other.sentNanos);
         }
-        return spent == other.spent ? priority > other.priority : other.spent;
+        return justRelayed == other.justRelayed ? priority > other.priority : other.justRelayed;
     }
 }

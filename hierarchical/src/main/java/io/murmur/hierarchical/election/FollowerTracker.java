@@ -8,27 +8,27 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The other members of a leader's group, and what the leader has heard of each. */
+/** Tracks the progress of a leader's followers and the start of its lease. */
 final class FollowerTracker {
     private final long self;
     private List<FollowerProgress> followers = new ArrayList<>();
     private long leasedNanos;
 
-    /** Begins with the election. Until the first lease, the time for it counts from there. */
+    /** Until the first lease is granted, the lease period counts from {@code electedNanos}. */
     FollowerTracker(long self, long electedNanos) {
         this.self = self;
         this.leasedNanos = electedNanos;
     }
 
-    /** Replaces the members, and keeps what is known of those that stay. */
-    void become(Ids members) {
+    /** Replaces the members, retaining the progress of those that remain. */
+    void setMembers(Ids members) {
         List<FollowerProgress> next = new ArrayList<>(members.size());
         for (int i = 0; i < members.size(); i++) {
             long id = members.at(i);
             if (id != self) {
                 FollowerProgress known = find(id);
                 FollowerProgress follower = known == null ? new FollowerProgress(id) : known;
-                follower.place = i;
+                follower.index = i;
                 next.add(follower);
             }
         }
@@ -45,11 +45,11 @@ final class FollowerTracker {
         return null;
     }
 
-    /** Notes the members that voted and are thus alive, and those that relayed for the candidate. */
+    /** Records which members voted, and so are alive, and which relayed for the candidate. */
     void elected(Ids voters, Ids relays) {
         for (FollowerProgress follower : followers) {
-            follower.tired = !voters.contains(follower.id);
-            follower.spent = relays.contains(follower.id);
+            follower.unresponsive = !voters.contains(follower.id);
+            follower.justRelayed = relays.contains(follower.id);
         }
     }
 
@@ -57,7 +57,7 @@ final class FollowerTracker {
         return Collections.unmodifiableList(followers);
     }
 
-    /** Returns the member of a slice that is to relay to the others. */
+    /** Returns the best relay of a slice. */
     static FollowerProgress relay(List<FollowerProgress> slice) {
         FollowerProgress best = slice.getFirst();
         for (FollowerProgress follower : slice) {
@@ -66,34 +66,34 @@ final class FollowerTracker {
         return best;
     }
 
-    /** Returns the moment from which the quorum's lease runs: when the heartbeats were sent that it acknowledged. */
+    /** Returns the start of the current lease: the send time of the latest heartbeat that a quorum acknowledged. */
     long leasedNanos() {
         return leasedNanos;
     }
 
     /**
-     * Moves that moment to a later one, if a quorum acknowledged a heartbeat that was sent since. The leader counts as
-     * a member of it.
+     * Advances the start of the lease to {@code nanos} if a quorum, including the leader, has acknowledged a heartbeat
+     * sent at or after it.
      */
     boolean renew(long nanos, int quorum) {
-        if (heard(nanos) < quorum || nanos < leasedNanos) {
+        if (countResponsive(nanos) < quorum || nanos < leasedNanos) {
             return false;
         }
         leasedNanos = nanos;
         return true;
     }
 
-    /** Returns how many members acknowledged a heartbeat that was sent since a moment, the leader included. */
-    int heard(long sinceNanos) {
+    /** Counts the members, including the leader, that acknowledged a heartbeat sent since {@code sinceNanos}. */
+    int countResponsive(long sinceNanos) {
         int heard = 1;
         for (FollowerProgress follower : followers) {
-            heard += follower.heardSince(sinceNanos) ? 1 : 0;
+            heard += follower.respondedSince(sinceNanos) ? 1 : 0;
         }
         return heard;
     }
 
-    /** Returns how many members hold the leader's configuration with a number, the leader included. */
-    int holding(int number) {
+    /** Counts the members, including the leader, that have the configuration with this number. */
+    int countWithConfiguration(int number) {
         int holding = 1;
         for (FollowerProgress follower : followers) {
             holding += follower.number == number ? 1 : 0;
@@ -107,10 +107,7 @@ final class FollowerTracker {
         return ready.isEmpty() || ready.getFirst().priority < priority ? HardState.NOBODY : ready.getFirst().id;
     }
 
-    /**
-     * Returns the members that were heard of since a moment, by priority, and among equals in the configuration's
-     * order.
-     */
+    /** Returns the members that responded since {@code sinceNanos}, by priority and then in configuration order. */
     Ids deputies(long sinceNanos) {
         return Ids.of(ready(sinceNanos).stream()
                 .limit(ElectionMessage.DEPUTIES_MAX)
@@ -120,7 +117,7 @@ final class FollowerTracker {
 
     private List<FollowerProgress> ready(long sinceNanos) {
         return followers.stream()
-                .filter(follower -> follower.heardSince(sinceNanos))
+                .filter(follower -> follower.respondedSince(sinceNanos))
                 .sorted(Comparator.comparingInt((FollowerProgress follower) -> -follower.priority))
                 .toList();
     }

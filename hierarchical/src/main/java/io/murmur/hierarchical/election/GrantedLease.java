@@ -1,28 +1,28 @@
 package io.murmur.hierarchical.election;
 
 /**
- * The lease that a follower granted (Gray and Cheriton 1989). Until it ends by the follower's own clock, the follower
- * votes for nobody but its holder.
+ * The lease that a follower has granted (Gray and Cheriton 1989). Until it expires on the follower's clock, the
+ * follower votes only for its holder.
  */
 final class GrantedLease {
     private long holder = HardState.NOBODY;
     private long untilNanos;
 
     /**
-     * Grants a lease in place of the one before. That is safe: a new leader has the votes of a quorum whose leases have
-     * ended, or the old leader has given its leases back.
+     * Replaces the previous lease. This is safe because a new leader was elected by a quorum whose leases had expired
+     * or been released.
      */
-    void give(long to, long endNanos) {
+    void grant(long to, long endNanos) {
         holder = to;
         untilNanos = endNanos;
     }
 
-    /** Returns whether the lease forbids to vote for a candidate. */
+    /** Returns whether the lease forbids voting for a candidate. */
     boolean excludes(long candidate, long nowNanos) {
         return candidate != holder && nowNanos < untilNanos;
     }
 
-    /** Returns whether a member holds the lease, and it runs. */
+    /** Returns whether a member holds this lease and it has not expired. */
     boolean holds(long member, long nowNanos) {
         return member != HardState.NOBODY && member == holder && nowNanos < untilNanos;
     }

@@ -1,25 +1,24 @@
 package io.murmur.hierarchical.election;
 
 /**
- * What a member must remember after a crash. Its host keeps it and gives it back when the member starts again. Raft
- * calls it the persistent state (Ongaro 2014, section 3.8).
+ * The election state that must survive a crash: Raft's persistent state (Ongaro 2014, section 3.8).
  *
- * @param term the last term that was kept; 0 if there was none
- * @param vote the member that it voted for in that term, or {@link #NOBODY}
- * @param configuration the last configuration that was kept
- * @param abstains whether the host lost some of this. The member may then have voted in terms that it does not know of,
- *     so it never votes or stands again under its id. It still follows leaders, and counts as a member
+ * @param term the last persisted term, or 0
+ * @param vote the vote in that term, or {@link #NOBODY}
+ * @param configuration the last persisted configuration
+ * @param abstains whether any of this state was lost. The member may have voted in terms that it does not remember, so
+ *     it never votes or campaigns again under this id. It still follows leaders and counts as a member
  */
 public record HardState(long term, long vote, Configuration configuration, boolean abstains) {
-    /** The id of no member. */
+    /** The id that stands for no member. */
     public static final long NOBODY = 0;
 
-    /** Returns the state of a member that never ran before. */
+    /** Returns the state of a member that starts for the first time. */
     public static HardState fresh(Configuration configuration) {
         return new HardState(0, NOBODY, configuration, false);
     }
 
-    /** Returns the state of a member that ran before and whose host has lost what it kept. */
+    /** Returns the state of a restarted member whose persisted state was lost. */
     public static HardState lost(Configuration configuration) {
         return new HardState(0, NOBODY, configuration, true);
     }

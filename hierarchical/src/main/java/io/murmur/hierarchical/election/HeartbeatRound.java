@@ -5,7 +5,7 @@ import io.murmur.hierarchical.wire.Slice;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** One round of a leader's heartbeats: when it began, its configuration, and which relay was to reach which members. */
+/** One round of heartbeats: its start time, its configuration and the slice assigned to each relay. */
 final class HeartbeatRound {
     final int count;
     final long sentNanos;
@@ -18,19 +18,19 @@ final class HeartbeatRound {
         this.configuration = configuration;
     }
 
-    void ask(long relay, Slice slice) {
+    void assign(long relay, Slice slice) {
         relays.put(relay, slice);
     }
 
-    /** Returns whether a relay answers only for itself and for members that it was to reach. */
-    boolean asked(long relay, ElectionMessage.HeartbeatAcks acks) {
+    /** Returns whether a relay acknowledges only for itself and its assigned slice. */
+    boolean isAssigned(long relay, ElectionMessage.HeartbeatAcks acks) {
         Slice slice = relays.get(relay);
         return slice != null
                 && acks.number() == configuration.stamp().number()
-                && acks.acks().stream().allMatch(ack -> slice.contains(ack.place()) || isPlaceOf(relay, ack.place()));
+                && acks.acks().stream().allMatch(ack -> slice.contains(ack.index()) || isIndexOf(relay, ack.index()));
     }
 
-    private boolean isPlaceOf(long member, int place) {
-        return configuration.members().indexOf(member) == place;
+    private boolean isIndexOf(long member, int index) {
+        return configuration.members().indexOf(member) == index;
     }
 }

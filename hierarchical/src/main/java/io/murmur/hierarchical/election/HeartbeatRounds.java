@@ -9,18 +9,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a leader's heartbeats in rounds. In a large group most members get them from relays. If a relay does not answer
- * for a while, another one replaces it within the round; the lease still counts from the beginning of the round. A
- * relay may not know where a new member is. So some members that were missed in a round get the next heartbeat from the
- * leader itself.
+ * Sends a leader's heartbeats in rounds, through relays in a large group. An unresponsive relay is replaced within the
+ * round; the lease still counts from the start of the round. A relay may not know a new member's address, so the leader
+ * sends the next heartbeat directly to some of the members that a round missed.
  */
 final class HeartbeatRounds {
-    /** The rounds whose acknowledgements still count, if they are not older than a lease. */
-    private static final int REMEMBERED = 16;
+    /** The number of recent rounds whose acknowledgements count, unless they are older than a lease. */
+    private static final int RETAINED = 16;
 
     private final ElectionContext context;
     private final FollowerTracker followers;
-    private final @Nullable HeartbeatRound[] rounds = new HeartbeatRound[REMEMBERED];
+    private final @Nullable HeartbeatRound[] rounds = new HeartbeatRound[RETAINED];
     private int count;
 
     HeartbeatRounds(ElectionContext context, FollowerTracker followers) {
@@ -28,23 +27,23 @@ final class HeartbeatRounds {
         this.followers = followers;
     }
 
-    /** Returns the round with this count, or null if it is not remembered. */
+    /** Returns the round with this number, or null if it is not retained. */
     @Nullable
     HeartbeatRound find(int ofCount) {
-        HeartbeatRound round = rounds[Math.floorMod(ofCount, REMEMBERED)];
+        HeartbeatRound round = rounds[Math.floorMod(ofCount, RETAINED)];
         return round != null && round.count == ofCount ? round : null;
     }
 
     /** Sends a heartbeat to every member, directly or through relays. */
-    void begin() {
+    void startRound() {
         context.queue.withdraw();
         forget(context.nowNanos - context.settings.leaseNanos());
         List<FollowerProgress> missed = missed();
         count++;
         HeartbeatRound round = new HeartbeatRound(count, context.nowNanos, context.configuration());
-        rounds[Math.floorMod(count, REMEMBERED)] = round;
+        rounds[Math.floorMod(count, RETAINED)] = round;
         for (FollowerProgress follower : missed) {
-            follower.apart = count;
+            follower.directRound = count;
             send(round, List.of(follower), follower);
         }
         for (List<FollowerProgress> slice : slices()) {
@@ -52,56 +51,53 @@ final class HeartbeatRounds {
         }
     }
 
-    /**
-     * Returns members that relays did not reach in the last round, those first that have waited longest. As many as the
-     * leader can speak to itself.
-     */
+    /** Returns up to {@code directMax} members that the last round missed, least recently contacted first. */
     private List<FollowerProgress> missed() {
         HeartbeatRound last = find(count);
         if (last == null || followers.all().size() <= context.settings.directMax()) {
             return List.of();
         }
         return followers.all().stream()
-                .filter(follower -> !follower.heardSince(last.sentNanos))
-                .sorted(Comparator.comparingInt(follower -> follower.apart))
+                .filter(follower -> !follower.respondedSince(last.sentNanos))
+                .sorted(Comparator.comparingInt(follower -> follower.directRound))
                 .limit(context.settings.directMax())
                 .toList();
     }
 
     private void forget(long beforeNanos) {
-        for (int i = 0; i < REMEMBERED; i++) {
+        for (int i = 0; i < RETAINED; i++) {
             HeartbeatRound round = rounds[i];
             rounds[i] = round == null || round.sentNanos < beforeNanos ? null : round;
         }
     }
 
-    /** Replaces relays that have not answered. */
-    void mend() {
+    /** Replaces relays that have not responded. */
+    void replaceRelays() {
         HeartbeatRound round = find(count);
         if (round == null || !round.configuration.equals(context.configuration())) {
             return;
         }
         for (List<FollowerProgress> slice : slices()) {
             FollowerProgress other = FollowerTracker.relay(slice);
-            if (other.relayed < count
-                    && slice.stream().anyMatch(follower -> follower.tired && follower.relayed == count)) {
+            if (other.relayRound < count
+                    && slice.stream().anyMatch(follower -> follower.unresponsive && follower.relayRound == count)) {
                 send(round, slice, other);
             }
         }
     }
 
-    /** Notes which members relayed the last round: they have sent enough for a while. */
-    void spend() {
+    /** Marks the last round's relays, so that other members relay next. */
+    void markRelays() {
         for (FollowerProgress follower : followers.all()) {
-            follower.spent = follower.relayed == count;
+            follower.justRelayed = follower.relayRound == count;
         }
     }
 
-    /** Returns slices of neighbours, without the members that get this heartbeat directly. */
+    /** Returns the slices, without the members that get this round's heartbeat directly. */
     private List<List<FollowerProgress>> slices() {
         return Slices.even(followers.all(), context.settings.directMax()).stream()
                 .map(slice -> slice.stream()
-                        .filter(follower -> follower.apart < count)
+                        .filter(follower -> follower.directRound < count)
                         .toList())
                 .filter(slice -> !slice.isEmpty())
                 .toList();
@@ -111,12 +107,12 @@ final class HeartbeatRounds {
         int number = round.configuration.stamp().number();
         Slice others = Slice.NONE;
         for (FollowerProgress follower : slice) {
-            others = follower == relay ? others : others.with(follower.place, follower.number != number);
+            others = follower == relay ? others : others.with(follower.index, follower.number != number);
         }
         if (!others.isEmpty()) {
-            round.ask(relay.id, others);
-            relay.tired = true;
-            relay.relayed = round.count;
+            round.assign(relay.id, others);
+            relay.unresponsive = true;
+            relay.relayRound = round.count;
         }
         context.send(relay.id, heartbeat(round, others, relay.number != number));
     }

@@ -8,19 +8,18 @@ import io.murmur.hierarchical.wire.Stamp;
 import java.util.List;
 
 /**
- * Leads a term. It may act only while a quorum's leases run (Gray and Cheriton 1989). It counts each lease from the
- * moment when it sent the heartbeat that was acknowledged, and shortens it for clock drift. When the leases end it
- * steps down. It also leaves the lead to another member if its host has stored no configuration for the time of a
- * lease.
+ * Leads a term, and may act only while a quorum's leases are valid (Gray and Cheriton 1989). Each lease counts from the
+ * time the acknowledged heartbeat was sent, and is shortened for clock drift. The leader steps down when the lease
+ * expires. It also gives up leadership if it cannot persist a configuration for the duration of a lease.
  */
 final class Leader implements Role {
     /**
-     * A relay that has not answered after this part of the time between heartbeats is replaced. Relays stop collecting
-     * answers earlier than that.
+     * The fraction of the heartbeat interval after which an unresponsive relay is replaced. Longer than the time for
+     * which a relay collects acknowledgements.
      */
-    private static final double PATIENCE = 0.6;
-    /** The same part before the first lease, when nobody acts yet. */
-    private static final double HASTE = 0.25;
+    private static final double RELAY_TIMEOUT = 0.6;
+    /** The same fraction before the first lease, while the group has no acting leader. */
+    private static final double INITIAL_RELAY_TIMEOUT = 0.25;
 
     private final ElectionContext context;
     private final long term;
@@ -28,24 +27,22 @@ final class Leader implements Role {
     private final FollowerTracker followers;
     private final HeartbeatRounds rounds;
 
-    private long beatNanos;
-    /** When silent relays are replaced. */
-    private long mendNanos;
+    private long nextHeartbeatNanos;
+    /** When unresponsive relays are replaced. */
+    private long relayDeadlineNanos;
     /** Whether a quorum has granted a lease in this term. */
     private boolean leased;
     /**
-     * When the leader gives up because its host does not store the next configuration; {@link Long#MAX_VALUE} for
-     * never.
+     * When the leader gives up because the next configuration cannot be persisted; {@link Long#MAX_VALUE} for never.
      */
-    private long stuckUntilNanos = Long.MAX_VALUE;
+    private long persistDeadlineNanos = Long.MAX_VALUE;
 
-    /** Leads the current term, by these votes. */
     Leader(ElectionContext context, Poll votes) {
         this.context = context;
         this.term = context.term();
         this.electedNanos = context.nowNanos;
         this.followers = new FollowerTracker(context.id, context.nowNanos);
-        followers.become(context.configuration().members());
+        followers.setMembers(context.configuration().members());
         followers.elected(votes.granted(), votes.relays());
         this.rounds = new HeartbeatRounds(context, followers);
     }
@@ -65,109 +62,110 @@ final class Leader implements Role {
     }
 
     long actsUntilNanos() {
-        return leased ? endNanos() : Long.MIN_VALUE;
+        return leased ? expiryNanos() : Long.MIN_VALUE;
     }
 
-    /** Returns when the quorum's lease ends. Before the first lease it is when the leader stops hoping for one. */
-    private long endNanos() {
+    /** Returns when the lease expires or, before the first lease, the deadline for acquiring one. */
+    private long expiryNanos() {
         return followers.leasedNanos() + context.settings.actingNanos();
     }
 
     @Override
     public void enter() {
         context.followed.lead();
-        vouch();
+        restamp();
     }
 
     /**
-     * Vouches for the configuration in this term, and sends the first heartbeat as soon as the host has stored it.
-     * After an election a leader must first confirm the configuration that it found, so that no older leader can still
-     * change it (Schultz, Dardik and Tripakis 2021).
+     * Restamps the configuration with this term, and sends the first heartbeat once it is persisted. A new leader must
+     * commit its inherited configuration first, so that no earlier leader can still change it (Schultz, Dardik and
+     * Tripakis 2021).
      */
-    private void vouch() {
-        if (configure(context.configuration().vouchedIn(term))) {
-            beat();
+    private void restamp() {
+        if (configure(context.configuration().restamped(term))) {
+            sendHeartbeats();
         } else {
-            context.plan((long) (context.settings.heartbeatNanos() * HASTE / 2));
+            context.setTimer((long) (context.settings.heartbeatNanos() * INITIAL_RELAY_TIMEOUT / 2));
         }
     }
 
     @Override
     public void fire() {
-        if (context.nowNanos >= endNanos()) {
+        if (context.nowNanos >= expiryNanos()) {
             stepDown(Reason.LEASE_ENDED);
         } else if (context.configuration().stamp().term() < term) {
-            vouch();
-        } else if (context.nowNanos >= beatNanos) {
-            beat();
+            restamp();
+        } else if (context.nowNanos >= nextHeartbeatNanos) {
+            sendHeartbeats();
         } else {
-            if (context.nowNanos >= mendNanos) {
-                rounds.mend();
-                mendNanos = beatNanos;
+            if (context.nowNanos >= relayDeadlineNanos) {
+                rounds.replaceRelays();
+                relayDeadlineNanos = nextHeartbeatNanos;
             }
-            plan();
+            resetTimer();
         }
     }
 
-    private void plan() {
-        context.plan(Math.min(mendNanos, endNanos()) - context.nowNanos);
+    private void resetTimer() {
+        context.setTimer(Math.min(relayDeadlineNanos, expiryNanos()) - context.nowNanos);
     }
 
-    private void beat() {
+    private void sendHeartbeats() {
         if (acts(context.nowNanos) && context.nowNanos - electedNanos >= context.settings.handOverAfterNanos()) {
-            long better = followers.outranking(context.priority + context.settings.handOverMargin(), since());
+            long better = followers.outranking(context.priority + context.settings.handOverMargin(), recentNanos());
             if (better != HardState.NOBODY) {
-                handOver(better);
+                transferLeadership(better);
                 return;
             }
         }
         reconfigure();
-        if (context.nowNanos >= stuckUntilNanos) {
+        if (context.nowNanos >= persistDeadlineNanos) {
             leave();
             return;
         }
         context.followed.deputies = deputies();
-        rounds.begin();
-        beatNanos = context.nowNanos + context.settings.heartbeatNanos();
-        mendNanos = context.nowNanos + (long) (context.settings.heartbeatNanos() * (leased ? PATIENCE : HASTE));
+        rounds.startRound();
+        nextHeartbeatNanos = context.nowNanos + context.settings.heartbeatNanos();
+        relayDeadlineNanos = context.nowNanos
+                + (long) (context.settings.heartbeatNanos() * (leased ? RELAY_TIMEOUT : INITIAL_RELAY_TIMEOUT));
         renew(context.nowNanos);
-        plan();
+        resetTimer();
     }
 
     /**
-     * Returns the members that this leader has heard of lately. In its first round it has heard nobody, and names the
-     * deputies of the leader before it.
+     * Returns the best recently responsive members. In the first round there are none, so the previous leader's
+     * deputies carry over.
      */
     private Ids deputies() {
-        Ids heard = followers.deputies(since());
+        Ids heard = followers.deputies(recentNanos());
         return heard.size() > 0 ? heard : context.followed.deputies.without(context.id);
     }
 
-    private long since() {
+    private long recentNanos() {
         return context.nowNanos - context.settings.leaseNanos();
     }
 
-    /** Takes a vote that is not needed any more. It shows that the member is alive. */
+    /** Handles a late vote, which still shows that the member is alive. */
     @Override
-    public void voteAnswer(long from, ElectionMessage.VoteAnswer answer) {
+    public void onVoteResponse(long from, ElectionMessage.VoteAnswer response) {
         FollowerProgress follower = followers.find(from);
-        if (answer.term() == term && answer.granted() && follower != null && follower.relayed == 0) {
-            follower.tired = false;
+        if (response.term() == term && response.granted() && follower != null && follower.relayRound == 0) {
+            follower.unresponsive = false;
         } else {
-            context.refuse(from, answer, ElectionRefusal.UNASKED);
+            context.reject(from, response, ElectionRefusal.UNASKED);
         }
     }
 
     @Override
-    public void heartbeatAck(long from, ElectionMessage.HeartbeatAck ack) {
+    public void onHeartbeatAck(long from, ElectionMessage.HeartbeatAck ack) {
         FollowerProgress follower = followers.find(from);
         HeartbeatRound round = rounds.find(ack.round());
         if (follower == null || round == null) {
-            context.refuse(from, ack, ElectionRefusal.UNASKED);
+            context.reject(from, ack, ElectionRefusal.UNASKED);
         } else if (ack.term() < term) {
-            context.refuse(from, ack, ElectionRefusal.STALE_TERM);
+            context.reject(from, ack, ElectionRefusal.STALE_TERM);
         } else if (ack.term() > term) {
-            standAgain(Math.min(ack.term() + 1, ElectionMessage.TERM_MAX));
+            campaignAgain(Math.min(ack.term() + 1, ElectionMessage.TERM_MAX));
         } else {
             follower.acknowledged(round.sentNanos, number(ack.stamp()), ack.priority());
             renew(round.sentNanos);
@@ -175,16 +173,16 @@ final class Leader implements Role {
     }
 
     @Override
-    public void heartbeatAcks(long from, ElectionMessage.HeartbeatAcks acks) {
+    public void onHeartbeatAcks(long from, ElectionMessage.HeartbeatAcks acks) {
         HeartbeatRound round = rounds.find(acks.round());
         if (acks.term() != term) {
-            context.refuse(from, acks, ElectionRefusal.STALE_TERM);
-        } else if (round == null || !round.asked(from, acks)) {
-            context.refuse(from, acks, ElectionRefusal.UNASKED);
+            context.reject(from, acks, ElectionRefusal.STALE_TERM);
+        } else if (round == null || !round.isAssigned(from, acks)) {
+            context.reject(from, acks, ElectionRefusal.UNASKED);
         } else {
             for (ElectionMessage.Ack ack : acks.acks()) {
                 FollowerProgress follower =
-                        followers.find(round.configuration.members().at(ack.place()));
+                        followers.find(round.configuration.members().at(ack.index()));
                 if (follower != null) {
                     follower.acknowledged(round.sentNanos, ack.holds() ? acks.number() : 0, ack.priority());
                 }
@@ -205,54 +203,56 @@ final class Leader implements Role {
     }
 
     /**
-     * Begins a term above that of a member in a higher term without a leader. That member cannot come back to this
-     * term, so the group meets in a new one.
+     * Campaigns above the term of a leaderless member that is ahead. That member cannot return to this term, so the
+     * group needs a new one.
      */
-    private void standAgain(long higherTerm) {
-        lose(Reason.HIGHER_TERM, false);
+    private void campaignAgain(long higherTerm) {
+        resign(Reason.HIGHER_TERM, false);
         context.enter(new Candidate(context, higherTerm));
     }
 
     @Override
-    public ElectionRefusal claim(ElectionMessage.PreVote against) {
+    public ElectionRefusal veto(ElectionMessage.PreVote against) {
         return ElectionRefusal.LEASE;
     }
 
     @Override
-    public void vote(ElectionMessage.Vote ask) {
-        context.voter().answers(ask, ElectionRefusal.LEASE);
+    public void onVote(ElectionMessage.Vote request) {
+        context.voter().respond(request, ElectionRefusal.LEASE);
     }
 
     @Override
-    public void heartbeat(long from, ElectionMessage.Heartbeat heartbeat) {
-        if (context.followed.objection(from, heartbeat) == null) {
-            lose(Reason.HIGHER_TERM, false);
+    public void onHeartbeat(long from, ElectionMessage.Heartbeat heartbeat) {
+        if (context.followed.validate(from, heartbeat) == null) {
+            resign(Reason.HIGHER_TERM, false);
         }
-        context.followed.follow(from, heartbeat);
+        context.followed.onHeartbeat(from, heartbeat);
     }
 
     @Override
-    public void removal(long from, ElectionMessage.Removal removal) {
-        context.refuse(from, removal, ElectionRefusal.UNASKED);
+    public void onRemoval(long from, ElectionMessage.Removal removal) {
+        context.reject(from, removal, ElectionRefusal.UNASKED);
     }
 
     @Override
-    public void members() {
+    public void onMembersChanged() {
         reconfigure();
     }
 
     /**
-     * Takes the next step towards the members that the host sees. The step before must be held by a quorum of members
-     * that are in this term (Schultz, Dardik and Tripakis 2021).
+     * Moves the configuration one step towards the observed membership. A quorum must have acknowledged the previous
+     * step in this term (Schultz, Dardik and Tripakis 2021).
      */
     private void reconfigure() {
         Configuration configuration = context.configuration();
-        boolean settled = followers.holding(configuration.stamp().number()) >= configuration.quorum();
-        if (settled && acts(context.nowNanos) && context.wanted.size() > 0) {
-            Configuration next = configuration.towards(context.wanted, context.id, followers.heard(since()));
+        boolean committed =
+                followers.countWithConfiguration(configuration.stamp().number()) >= configuration.quorum();
+        if (committed && acts(context.nowNanos) && context.wanted.size() > 0) {
+            Configuration next =
+                    configuration.towards(context.wanted, context.id, followers.countResponsive(recentNanos()));
             boolean stuck = !next.equals(configuration) && !configure(next);
-            stuckUntilNanos = stuck
-                    ? Math.min(stuckUntilNanos, context.nowNanos + context.settings.leaseNanos())
+            persistDeadlineNanos = stuck
+                    ? Math.min(persistDeadlineNanos, context.nowNanos + context.settings.leaseNanos())
                     : Long.MAX_VALUE;
         }
     }
@@ -260,58 +260,56 @@ final class Leader implements Role {
     private boolean configure(Configuration next) {
         boolean kept = context.configure(next);
         if (kept) {
-            followers.become(next.members());
+            followers.setMembers(next.members());
         }
         return kept;
     }
 
-    /** Returns whether this leader has lately heard of a member that could lead. */
+    /** Returns whether a recently responsive member could take over. */
     boolean hasSuccessor() {
-        return followers.outranking(0, since()) != HardState.NOBODY;
+        return followers.outranking(0, recentNanos()) != HardState.NOBODY;
     }
 
     @Override
     public void leave() {
-        long successor = followers.outranking(0, since());
+        long successor = followers.outranking(0, recentNanos());
         if (successor == HardState.NOBODY) {
             stepDown(Reason.LEFT);
         } else {
-            handOver(successor);
+            transferLeadership(successor);
         }
     }
 
-    /**
-     * Hands over. The leader stops acting before anybody hears that the leases are void (Ongaro 2014, section 3.10).
-     */
-    private void handOver(long successor) {
-        lose(Reason.HANDED_OVER, true);
+    /** Transfers leadership. The leader stops acting before it releases any lease (Ongaro 2014, section 3.10). */
+    private void transferLeadership(long successor) {
+        resign(Reason.HANDED_OVER, true);
         context.defer();
         context.host.observe(new ElectionEvent.HandedOver(term, successor));
-        rounds.spend();
-        tell(Slice.NONE, successor, successor);
+        rounds.markRelays();
+        sendTransfer(Slice.NONE, successor, successor);
         List<FollowerProgress> rest = followers.all().stream()
                 .filter(follower -> follower.id != successor)
                 .toList();
         for (List<FollowerProgress> slice : Slices.even(rest, context.settings.directMax())) {
             long relay = FollowerTracker.relay(slice).id;
             List<Long> others = slice.stream().map(follower -> follower.id).toList();
-            tell(context.configuration().slice(others, relay), relay, successor);
+            sendTransfer(context.configuration().slice(others, relay), relay, successor);
         }
         context.enter(new Follower(context));
     }
 
-    private void tell(Slice slice, long to, long successor) {
+    private void sendTransfer(Slice slice, long to, long successor) {
         int number = context.configuration().stamp().number();
         context.send(to, new ElectionMessage.Transfer(context.group, term, context.id, slice, number, successor));
     }
 
     private void stepDown(Reason reason) {
-        lose(reason, false);
+        resign(reason, false);
         context.enter(new Follower(context));
     }
 
-    private void lose(Reason reason, boolean handedOver) {
-        context.followed.loseLeader(handedOver);
+    private void resign(Reason reason, boolean transferred) {
+        context.followed.loseLeader(transferred);
         context.host.observe(new ElectionEvent.SteppedDown(term, reason));
     }
 }

@@ -11,71 +11,70 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /**
- * Asks the voting members one question, and counts every yes once. It asks twice. The second time it asks only members
- * that have not answered. In a large group the question goes through relays, and the second time through others, since
- * it is not known which members are alive.
+ * Sends a pre-vote or vote request to the voters, and counts each grant once. Retries once, to the members that have
+ * not responded. In a large group the request goes through relays, and the retry through different ones, because any
+ * relay may be dead.
  */
 final class Poll {
-    private static final int ASKED_MAX = 2;
+    private static final int ATTEMPTS_MAX = 2;
 
-    /** How many more members than a quorum are asked at first, if the live members are known. */
+    /** How many members beyond a quorum get the first request, if the live members are known. */
     private static final int SPARE = 2;
 
     private final ElectionContext context;
     private final Configuration configuration;
-    private final Asker asker;
+    private final Requester requester;
     private final Ids alive;
     private Ids relays;
     private Ids granted = Ids.NONE;
-    private Ids answered = Ids.NONE;
-    private int asked;
+    private Ids responded = Ids.NONE;
+    private int attempts;
 
     /**
-     * A poll that has not begun.
+     * Creates a poll that has not started.
      *
-     * @param alive the members that are known to be alive
-     * @param spent the members that relayed a moment ago, and should relay again only if there is no other
+     * @param alive the members known to be alive
+     * @param recentRelays the members that have just relayed, which relay again only as a last resort
      */
-    Poll(ElectionContext context, Ids alive, Ids spent, Asker asker) {
+    Poll(ElectionContext context, Ids alive, Ids recentRelays, Requester requester) {
         this.context = context;
         this.configuration = context.configuration();
         this.alive = alive;
-        this.relays = spent;
-        this.asker = asker;
+        this.relays = recentRelays;
+        this.requester = requester;
     }
 
-    /** The role that asks. */
-    interface Asker {
-        /** Makes the question for a member that is to relay it to a slice. */
-        ElectionMessage.Circular question(Slice slice);
+    /** The role that runs the poll. */
+    interface Requester {
+        /** Builds the request for a relay with this slice. */
+        ElectionMessage.Relayable request(Slice slice);
 
-        /** Is called once, as soon as a quorum has said yes. */
-        void won();
+        /** Called once, as soon as a quorum has granted the request. */
+        void onQuorum();
     }
 
-    /** Asks the others, and counts this member's own yes. */
-    void begin() {
-        ask();
+    /** Sends the requests and counts this member's own vote. */
+    void start() {
+        sendRequests();
         add(context.id);
     }
 
-    /** Returns the members that said yes. */
     Ids granted() {
         return granted;
     }
 
-    /** Returns the members that relayed, for this poll or the one before. */
+    /** Returns the members that relayed in this poll or the previous one. */
     Ids relays() {
         return relays;
     }
 
-    /** Takes an answer. A no may tell of a higher term, which ends the candidacy. A yes may follow a no. */
-    void take(long from, boolean yes, long ownTerm) {
-        answered = answered.contains(from) ? answered : answered.with(from);
-        if (yes) {
+    /** Handles a response. A denial with a higher term aborts the campaign. A grant may follow a denial. */
+    void onResponse(long from, boolean grant, long ownTerm) {
+        responded = responded.contains(from) ? responded : responded.with(from);
+        if (grant) {
             add(from);
         } else if (ownTerm > context.term()) {
-            context.raise(ownTerm);
+            context.advanceTerm(ownTerm);
             context.enter(new Follower(context));
         }
     }
@@ -84,48 +83,48 @@ final class Poll {
         if (!granted.contains(member)) {
             granted = granted.with(member);
             if (granted.size() == configuration.quorum()) {
-                asker.won();
+                requester.onQuorum();
             }
         }
     }
 
-    /** Asks again, or gives up. */
+    /** Retries, or gives up. */
     void fire() {
-        if (asked < ASKED_MAX) {
-            ask();
+        if (attempts < ATTEMPTS_MAX) {
+            sendRequests();
         } else {
             context.failures++;
             context.enter(new Follower(context));
         }
     }
 
-    private void ask() {
-        asked++;
-        context.plan(context.settings.candidacyNanos() / ASKED_MAX);
+    private void sendRequests() {
+        attempts++;
+        context.setTimer(context.settings.candidacyNanos() / ATTEMPTS_MAX);
         context.queue.withdraw();
-        int enough = asked > 1 || alive.size() == 0 ? Ids.MAX : configuration.quorum() - 1 + SPARE;
-        for (List<Long> slice : inTheirTurn()) {
-            if (enough > 0 && !isOnlyTheLeaderThatIsGone(slice)) {
-                ask(slice);
+        int enough = attempts > 1 || alive.size() == 0 ? Ids.MAX : configuration.quorum() - 1 + SPARE;
+        for (List<Long> slice : orderedSlices()) {
+            if (enough > 0 && !isOnlyFailedLeader(slice)) {
+                sendRequests(slice);
                 enough -= slice.size() == 1 ? 1 : countAlive(slice);
             }
         }
     }
 
-    /** Returns whether a slice is just the leader that has failed. It is not asked at first. */
-    private boolean isOnlyTheLeaderThatIsGone(List<Long> slice) {
-        return asked == 1 && slice.size() == 1 && slice.getFirst() == context.followed.leader();
+    /** Returns whether a slice contains only the failed leader, which the first attempt skips. */
+    private boolean isOnlyFailedLeader(List<Long> slice) {
+        return attempts == 1 && slice.size() == 1 && slice.getFirst() == context.followed.leader();
     }
 
     /**
-     * Returns the slices to ask, or single members if few have not answered. Slices with many live members come first.
-     * Among equals each candidate begins with its neighbours, so that rivals do not all ask the same members first.
+     * Returns the slices to contact, or single members if few are outstanding. Slices with more live members come
+     * first. Ties start at the candidate's own position, so that rivals do not all contact the same members first.
      */
-    private List<List<Long>> inTheirTurn() {
+    private List<List<Long>> orderedSlices() {
         List<Long> others = others();
-        List<Long> silent = silent(others);
-        boolean few = silent.size() <= context.settings.directMax();
-        List<List<Long>> slices = new ArrayList<>(Slices.few(few ? silent : others, context.settings.directMax()));
+        List<Long> outstanding = outstanding(others);
+        boolean few = outstanding.size() <= context.settings.directMax();
+        List<List<Long>> slices = new ArrayList<>(Slices.few(few ? outstanding : others, context.settings.directMax()));
         int own = configuration.members().indexOf(context.id);
         Collections.rotate(
                 slices, -own * slices.size() / configuration.members().size());
@@ -148,44 +147,41 @@ final class Poll {
         return others;
     }
 
-    private List<Long> silent(List<Long> members) {
-        return members.stream().filter(member -> !answered.contains(member)).toList();
+    private List<Long> outstanding(List<Long> members) {
+        return members.stream().filter(member -> !responded.contains(member)).toList();
     }
 
-    /** Asks the members of a slice that have not answered. */
-    private void ask(List<Long> slice) {
-        List<Long> silent = silent(slice);
-        if (silent.isEmpty()) {
+    /** Sends the request to the members of a slice that have not responded. */
+    private void sendRequests(List<Long> slice) {
+        List<Long> outstanding = outstanding(slice);
+        if (outstanding.isEmpty()) {
             return;
         }
-        long relay = silent.size() == 1 ? silent.getFirst() : relay(slice, silent);
-        if (silent.size() > 1) {
+        long relay = outstanding.size() == 1 ? outstanding.getFirst() : relay(slice, outstanding);
+        if (outstanding.size() > 1) {
             relays = relays.contains(relay) ? relays : relays.with(relay);
         }
-        context.send(relay, asker.question(configuration.slice(silent, relay)));
+        context.send(relay, requester.request(configuration.slice(outstanding, relay)));
     }
 
-    /**
-     * Returns the member that is to relay the question. It should be alive, should not have relayed yet, and should not
-     * be the leader that has failed.
-     */
-    private long relay(List<Long> slice, List<Long> silent) {
-        LongPredicate lives = member -> answered.contains(member) || alive.contains(member);
+    /** Chooses a relay, preferring a member that is alive, has not relayed yet and is not the failed leader. */
+    private long relay(List<Long> slice, List<Long> outstanding) {
+        LongPredicate lives = member -> responded.contains(member) || alive.contains(member);
         LongPredicate follows = member -> member != context.followed.leader();
-        return fresh(slice, lives)
-                .or(() -> fresh(silent, follows))
-                .or(() -> silent.stream().filter(follows::test).findFirst())
-                .orElseGet(silent::getFirst);
+        return unused(slice, lives)
+                .or(() -> unused(outstanding, follows))
+                .or(() -> outstanding.stream().filter(follows::test).findFirst())
+                .orElseGet(outstanding::getFirst);
     }
 
     /**
-     * Returns a random member that has not relayed yet. If it were always the first one, a group in which these are
-     * dead would never elect a leader.
+     * Returns a random member that has not relayed yet. With a fixed choice, a group in which those members are dead
+     * would never elect a leader.
      */
-    private Optional<Long> fresh(List<Long> members, LongPredicate which) {
-        List<Long> fresh = members.stream()
+    private Optional<Long> unused(List<Long> members, LongPredicate which) {
+        List<Long> unused = members.stream()
                 .filter(member -> !relays.contains(member) && which.test(member))
                 .toList();
-        return fresh.isEmpty() ? Optional.empty() : Optional.of(fresh.get(context.random.nextInt(fresh.size())));
+        return unused.isEmpty() ? Optional.empty() : Optional.of(unused.get(context.random.nextInt(unused.size())));
     }
 }

@@ -6,10 +6,10 @@ import io.murmur.hierarchical.wire.Slice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks whether it could win the next term before it begins one (Ongaro 2014, section 9.6). A member that was cut off
- * and comes back finds out that it could not win, and does not disturb the leader.
+ * Runs a pre-vote before incrementing the term (Ongaro 2014, section 9.6). A member that returns from a partition
+ * learns that it cannot win, and does not disrupt the leader.
  */
-final class PreCandidate implements Role, Poll.Asker {
+final class PreCandidate implements Role, Poll.Requester {
     private final ElectionContext context;
     private final long term;
     private final int attempt;
@@ -35,11 +35,11 @@ final class PreCandidate implements Role, Poll.Asker {
     @Override
     public void enter() {
         context.host.observe(new ElectionEvent.Asked(term));
-        poll.begin();
+        poll.start();
     }
 
     @Override
-    public ElectionMessage.Circular question(Slice slice) {
+    public ElectionMessage.Relayable request(Slice slice) {
         return new ElectionMessage.PreVote(
                 context.group,
                 term,
@@ -51,39 +51,36 @@ final class PreCandidate implements Role, Poll.Asker {
     }
 
     @Override
-    public void won() {
+    public void onQuorum() {
         context.enter(new Candidate(context, term, poll));
     }
 
-    /**
-     * Lets the other member go first if that one is a deputy before this one, has the higher priority, or, between
-     * equals, the lower id. So one of two members that ask at once gives way.
-     */
+    /** Breaks the tie between concurrent pre-candidates: by deputy rank, then by higher priority, then by lower id. */
     @Override
-    public @Nullable ElectionRefusal claim(ElectionMessage.PreVote against) {
-        int place = place(context.id);
-        int otherPlace = place(against.origin());
-        if (place != otherPlace) {
-            return place < otherPlace ? ElectionRefusal.OUTRANKED : null;
+    public @Nullable ElectionRefusal veto(ElectionMessage.PreVote against) {
+        int rank = rank(context.id);
+        int otherRank = rank(against.origin());
+        if (rank != otherRank) {
+            return rank < otherRank ? ElectionRefusal.OUTRANKED : null;
         }
-        boolean before = against.priority() == context.priority
+        boolean precedes = against.priority() == context.priority
                 ? Long.compareUnsigned(context.id, against.origin()) < 0
                 : context.priority > against.priority();
-        return before ? ElectionRefusal.OUTRANKED : null;
+        return precedes ? ElectionRefusal.OUTRANKED : null;
     }
 
-    private int place(long member) {
-        int place = context.followed.deputies.indexOf(member);
-        return place < 0 ? ElectionMessage.DEPUTIES_MAX : place;
+    private int rank(long member) {
+        int rank = context.followed.deputies.indexOf(member);
+        return rank < 0 ? ElectionMessage.DEPUTIES_MAX : rank;
     }
 
     @Override
-    public void preVoteAnswer(long from, ElectionMessage.PreVoteAnswer answer) {
-        boolean asked = answer.term() == term && answer.attempt() == attempt;
-        if (asked && context.configuration().contains(from)) {
-            poll.take(from, answer.granted(), answer.ownTerm());
+    public void onPreVoteResponse(long from, ElectionMessage.PreVoteResponse response) {
+        boolean expected = response.term() == term && response.attempt() == attempt;
+        if (expected && context.configuration().contains(from)) {
+            poll.onResponse(from, response.granted(), response.ownTerm());
         } else {
-            context.refuse(from, answer, ElectionRefusal.UNASKED);
+            context.reject(from, response, ElectionRefusal.UNASKED);
         }
     }
 

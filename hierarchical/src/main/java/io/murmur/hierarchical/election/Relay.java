@@ -9,9 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a follower does to relay one heartbeat. It passes the heartbeat on to a slice of the members, collects their
- * acknowledgements, and answers for all of them in one message. It answers when all have acknowledged, or when its time
- * is over. It sends later acknowledgements together with the earlier ones.
+ * Relays one heartbeat: forwards it to a slice and aggregates the acknowledgements into one message for the leader.
+ * Responds when all have arrived or on timeout. Late acknowledgements are sent together with the earlier ones.
  */
 final class Relay {
     private final ElectionContext context;
@@ -20,13 +19,13 @@ final class Relay {
     private final long term;
     private final int round;
     private final Slice slice;
-    /** The acknowledgements by place; null once all have come. */
+    /** The acknowledgements by member index; null once all have arrived. */
     private @Nullable Map<Integer, ElectionMessage.Ack> acks;
 
-    private long turn;
+    private long timerToken;
     private boolean waiting;
 
-    /** Relays a heartbeat whose configuration this member holds. */
+    /** This member must have the heartbeat's configuration. */
     Relay(ElectionContext context, ElectionMessage.Heartbeat heartbeat) {
         this.context = context;
         this.configuration = context.configuration();
@@ -34,9 +33,9 @@ final class Relay {
         this.term = heartbeat.term();
         this.round = heartbeat.round();
         this.slice = heartbeat.slice();
-        Map<Integer, ElectionMessage.Ack> known = new TreeMap<>();
-        add(known, context.id, context.priority, true);
-        acks = known;
+        Map<Integer, ElectionMessage.Ack> collected = new TreeMap<>();
+        add(collected, context.id, context.priority, true);
+        acks = collected;
     }
 
     boolean isOf(ElectionMessage.Heartbeat other) {
@@ -48,57 +47,59 @@ final class Relay {
         return acks == null;
     }
 
-    /** Sends the heartbeat on. */
-    void passOn(ElectionMessage.Heartbeat heartbeat) {
+    /** Forwards the heartbeat to the slice. */
+    void forward(ElectionMessage.Heartbeat heartbeat) {
         waitForMore();
         Ids members = configuration.members();
-        for (int place = 0; place < members.size(); place++) {
-            if (slice.contains(place)) {
+        for (int index = 0; index < members.size(); index++) {
+            if (slice.contains(index)) {
                 context.send(
-                        members.at(place),
-                        slice.lacks(place) ? heartbeat.passedOnWith(configuration.electorate()) : heartbeat.passedOn());
+                        members.at(index),
+                        slice.lacks(index)
+                                ? heartbeat.forwardedWith(configuration.electorate())
+                                : heartbeat.forwarded());
             }
         }
     }
 
-    /** Takes an acknowledgement. Returns whether it is one of this heartbeat, by a member of the slice. */
-    boolean take(long from, ElectionMessage.HeartbeatAck ack) {
-        int place = configuration.members().indexOf(from);
-        boolean asked = ack.term() == term && ack.round() == round && slice.contains(place);
-        Map<Integer, ElectionMessage.Ack> known = acks;
-        if (asked && known != null && !known.containsKey(place)) {
-            add(known, from, ack.priority(), ack.stamp().equals(configuration.stamp()));
-            if (known.size() > slice.size()) {
-                answer(known);
+    /** Handles an acknowledgement. Returns whether it is for this heartbeat and from a member of the slice. */
+    boolean onAck(long from, ElectionMessage.HeartbeatAck ack) {
+        int index = configuration.members().indexOf(from);
+        boolean expected = ack.term() == term && ack.round() == round && slice.contains(index);
+        Map<Integer, ElectionMessage.Ack> collected = acks;
+        if (expected && collected != null && !collected.containsKey(index)) {
+            add(collected, from, ack.priority(), ack.stamp().equals(configuration.stamp()));
+            if (collected.size() > slice.size()) {
+                respond(collected);
                 acks = null;
             } else if (!waiting) {
                 waitForMore();
             }
         }
-        return asked;
+        return expected;
     }
 
     private void add(Map<Integer, ElectionMessage.Ack> to, long member, int priority, boolean holds) {
-        int place = configuration.members().indexOf(member);
-        to.put(place, new ElectionMessage.Ack(place, priority, holds));
+        int index = configuration.members().indexOf(member);
+        to.put(index, new ElectionMessage.Ack(index, priority, holds));
     }
 
     private void waitForMore() {
         waiting = true;
-        turn = context.schedule(context.settings.collectNanos());
+        timerToken = context.schedule(context.settings.collectNanos());
     }
 
     void fire(long token) {
-        if (waiting && token == turn && acks != null) {
-            answer(acks);
+        if (waiting && token == timerToken && acks != null) {
+            respond(acks);
         }
     }
 
-    private void answer(Map<Integer, ElectionMessage.Ack> known) {
+    private void respond(Map<Integer, ElectionMessage.Ack> collected) {
         waiting = false;
         context.send(
                 leader,
                 new ElectionMessage.HeartbeatAcks(
-                        context.group, term, round, configuration.stamp().number(), List.copyOf(known.values())));
+                        context.group, term, round, configuration.stamp().number(), List.copyOf(collected.values())));
     }
 }

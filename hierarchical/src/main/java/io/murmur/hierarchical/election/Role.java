@@ -4,73 +4,72 @@ import io.murmur.hierarchical.wire.ElectionMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member does with each input in one role. The methods here are what most roles do. A member that votes for
- * another, or accepts a heartbeat, becomes a follower. Answers that the role did not ask for are refused.
+ * The behaviour of one Raft role. By default, a member that grants a vote or accepts a heartbeat becomes a follower,
+ * and unsolicited responses are rejected.
  */
 sealed interface Role permits Follower, PreCandidate, Candidate, Leader {
     ElectionContext context();
 
     ElectionState state();
 
-    /** Begins the role. */
+    /** Called on transition into this role. */
     void enter();
 
-    /** Takes the timer that was planned last. */
+    /** Handles the role's timer. */
     void fire();
 
-    /** Returns why this role does not let another member stand, or null. */
+    /** Returns why this role denies a pre-vote, or null. */
     @Nullable
-    ElectionRefusal claim(ElectionMessage.PreVote against);
+    ElectionRefusal veto(ElectionMessage.PreVote against);
 
-    default void preVote(ElectionMessage.PreVote ask) {
-        if (context().voter().answers(ask, claim(ask))) {
-            giveWay();
+    default void onPreVote(ElectionMessage.PreVote request) {
+        if (context().voter().respond(request, veto(request))) {
+            yieldToCandidate();
         }
     }
 
-    default void vote(ElectionMessage.Vote ask) {
-        if (context().voter().answers(ask, null)) {
-            giveWay();
+    default void onVote(ElectionMessage.Vote request) {
+        if (context().voter().respond(request, null)) {
+            yieldToCandidate();
         }
     }
 
-    private void giveWay() {
+    private void yieldToCandidate() {
         context().defer();
         context().enter(new Follower(context()));
     }
 
-    default void preVoteAnswer(long from, ElectionMessage.PreVoteAnswer answer) {
-        context().refuse(from, answer, ElectionRefusal.UNASKED);
+    default void onPreVoteResponse(long from, ElectionMessage.PreVoteResponse response) {
+        context().reject(from, response, ElectionRefusal.UNASKED);
     }
 
-    default void voteAnswer(long from, ElectionMessage.VoteAnswer answer) {
-        context().refuse(from, answer, ElectionRefusal.UNASKED);
+    default void onVoteResponse(long from, ElectionMessage.VoteAnswer response) {
+        context().reject(from, response, ElectionRefusal.UNASKED);
     }
 
-    default void heartbeat(long from, ElectionMessage.Heartbeat heartbeat) {
-        context().followed.follow(from, heartbeat);
+    default void onHeartbeat(long from, ElectionMessage.Heartbeat heartbeat) {
+        context().followed.onHeartbeat(from, heartbeat);
     }
 
-    default void heartbeatAck(long from, ElectionMessage.HeartbeatAck ack) {
-        context().followed.collect(from, ack);
+    default void onHeartbeatAck(long from, ElectionMessage.HeartbeatAck ack) {
+        context().followed.onAck(from, ack);
     }
 
-    default void heartbeatAcks(long from, ElectionMessage.HeartbeatAcks acks) {
-        context().refuse(from, acks, ElectionRefusal.UNASKED);
+    default void onHeartbeatAcks(long from, ElectionMessage.HeartbeatAcks acks) {
+        context().reject(from, acks, ElectionRefusal.UNASKED);
     }
 
-    default void transfer(ElectionMessage.Transfer transfer) {
-        context().followed.release(transfer);
+    default void onTransfer(ElectionMessage.Transfer transfer) {
+        context().followed.onTransfer(transfer);
     }
 
-    default void removal(long from, ElectionMessage.Removal removal) {
-        context().remove(from, removal);
+    default void onRemoval(long from, ElectionMessage.Removal removal) {
+        context().onRemoval(from, removal);
     }
 
-    /** Takes other members from the host. */
-    default void members() {}
+    /** Called when the observed membership is updated. */
+    default void onMembersChanged() {}
 
-    /** Leaves the group. */
     default void leave() {
         context().enter(new Follower(context()));
     }

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Divides members into slices of neighbours. One member of each slice relays messages to the others, so that nobody has
- * to speak to all members of a large group.
+ * Partitions members into contiguous slices. One member of each slice relays to the rest, which bounds the fan-out in a
+ * large group.
  */
 final class Slices {
-    /** One place less than a slice spans, since the member that speaks may be in the middle of it. */
+    /** One less than a slice's span, because the sender may lie inside it. */
     private static final int SIZE_MAX = Slice.SPAN - 1;
 
     private static final int FEW_MIN = 3;
@@ -17,17 +17,16 @@ final class Slices {
     private Slices() {}
 
     /**
-     * Returns about as many slices as each of them has members: at most 12 slices of 12. Good for heartbeats, which are
-     * sent all the time.
+     * Returns about sqrt(n) slices, at most 12 of 12 members. Balances the steady load of heartbeats.
      *
-     * @param directMax if there are at most so many members, each is a slice of its own
+     * @param directMax up to this many members, each is its own slice
      */
     static <T> List<List<T>> even(List<T> all, int directMax) {
         int size = all.size();
         return of(all, size <= directMax ? size : (int) Math.sqrt(size));
     }
 
-    /** Returns as few slices as possible. Good for a candidate, which sends other messages right after. */
+    /** Returns as few slices as possible, to save a candidate's send limit for the messages that follow. */
     static <T> List<List<T>> few(List<T> all, int directMax) {
         int size = all.size();
         int few = Math.max(FEW_MIN, (size + SIZE_MAX - 1) / SIZE_MAX);

@@ -4,48 +4,47 @@ import io.murmur.hierarchical.wire.ElectionMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the members that want to lead: with this member's only vote in a term, and before that with what its vote
- * would be (Ongaro 2014, sections 3.4 and 9.6). A vote also has to respect leases (Gray and Cheriton 1989).
+ * Responds to pre-vote and vote requests (Ongaro 2014, sections 3.4 and 9.6), subject to the lease that this member has
+ * granted (Gray and Cheriton 1989).
  */
 record Voter(ElectionContext context) {
     /**
-     * A question that was refused only because of a lease. It is answered again when the lease ends, if that is before
-     * {@code untilNanos}.
+     * A request that was denied only because of a lease. It is reconsidered if the lease expires by {@code untilNanos}.
      */
-    record Early(ElectionMessage.Question question, long untilNanos) {}
+    record Deferred(ElectionMessage.VoteRequest request, long untilNanos) {}
 
     /**
-     * Answers whether the sender could win. Returns whether the answer was yes.
+     * Responds to a pre-vote request. Returns whether it was granted.
      *
-     * @param claim why the role of this member is against it, or null
+     * @param veto why this member's role denies it, or null
      */
-    boolean answers(ElectionMessage.PreVote ask, @Nullable ElectionRefusal claim) {
-        if (!context.vouches()) {
-            return staysSilent(ask);
+    boolean respond(ElectionMessage.PreVote request, @Nullable ElectionRefusal veto) {
+        if (!context.persistTerm()) {
+            return abstain(request);
         }
-        ElectionRefusal objection = objection(ask);
-        remember(ask, objection);
-        ElectionRefusal refusal = objection == null ? claim : objection;
-        boolean granted = refusal == null;
-        if (refusal != null) {
-            context.refuse(ask.origin(), ask, refusal);
+        ElectionRefusal invalid = validate(request);
+        deferIfLeased(request, invalid);
+        ElectionRefusal rejection = invalid == null ? veto : invalid;
+        boolean granted = rejection == null;
+        if (rejection != null) {
+            context.reject(request.origin(), request, rejection);
         }
-        if (!dismiss(ask)) {
+        if (!notifyIfRemoved(request)) {
             context.send(
-                    ask.origin(),
-                    new ElectionMessage.PreVoteAnswer(
-                            context.group, ask.term(), ask.attempt(), context.term(), granted));
+                    request.origin(),
+                    new ElectionMessage.PreVoteResponse(
+                            context.group, request.term(), request.attempt(), context.term(), granted));
         }
         return granted;
     }
 
-    /** Tells the sender if a newer configuration does not contain it. Returns whether that is so. */
-    boolean dismiss(ElectionMessage.PreVote ask) {
+    /** Returns whether a newer configuration excludes the sender, and notifies the sender if so. */
+    boolean notifyIfRemoved(ElectionMessage.PreVote request) {
         Configuration configuration = context.configuration();
-        boolean removed = ask.stamp().isBefore(configuration.stamp()) && !configuration.contains(ask.origin());
+        boolean removed = request.stamp().isBefore(configuration.stamp()) && !configuration.contains(request.origin());
         if (removed && configuration.stamp().term() > 0) {
             context.send(
-                    ask.origin(),
+                    request.origin(),
                     new ElectionMessage.Removal(
                             context.group,
                             configuration.stamp().term(),
@@ -54,83 +53,83 @@ record Voter(ElectionContext context) {
         return removed;
     }
 
-    /**
-     * Gives no answer, since this member could not keep its word after a crash. It may answer when it is asked again.
-     */
-    private boolean staysSilent(ElectionMessage.Question ask) {
-        context.refuse(ask.origin(), ask, ElectionRefusal.ABSTAINS);
+    /** Sends no response, because this member could not honour it after a crash. A retry may succeed. */
+    private boolean abstain(ElectionMessage.VoteRequest request) {
+        context.reject(request.origin(), request, ElectionRefusal.ABSTAINS);
         return false;
     }
 
     /**
-     * Gives this member's vote, or says that it does not. Returns whether it gave it.
+     * Responds to a vote request. Returns whether it was granted.
      *
-     * @param claim why the role of this member is against it, or null
+     * @param veto why this member's role denies it, or null
      */
-    boolean answers(ElectionMessage.Vote ask, @Nullable ElectionRefusal claim) {
-        ElectionRefusal objection = objection(ask);
-        remember(ask, objection);
-        ElectionRefusal refusal = objection == null ? claim : objection;
-        boolean granted = refusal == null;
-        boolean given = ask.term() == context.term() && context.vote() == ask.origin();
-        if (granted ? !given && !context.vote(ask.term(), ask.origin()) : !context.vouches()) {
-            return staysSilent(ask);
+    boolean respond(ElectionMessage.Vote request, @Nullable ElectionRefusal veto) {
+        ElectionRefusal invalid = validate(request);
+        deferIfLeased(request, invalid);
+        ElectionRefusal rejection = invalid == null ? veto : invalid;
+        boolean granted = rejection == null;
+        boolean alreadyVoted = request.term() == context.term() && context.vote() == request.origin();
+        if (granted ? !alreadyVoted && !context.vote(request.term(), request.origin()) : !context.persistTerm()) {
+            return abstain(request);
         }
-        if (refusal != null) {
-            context.refuse(ask.origin(), ask, refusal);
+        if (rejection != null) {
+            context.reject(request.origin(), request, rejection);
         }
-        context.send(ask.origin(), new ElectionMessage.VoteAnswer(context.group, ask.term(), context.term(), granted));
+        context.send(
+                request.origin(),
+                new ElectionMessage.VoteAnswer(context.group, request.term(), context.term(), granted));
         return granted;
     }
 
-    private void remember(ElectionMessage.Question ask, @Nullable ElectionRefusal objection) {
-        if (objection == ElectionRefusal.LEASE) {
-            context.early = new Early(ask, context.nowNanos + context.settings.candidacyNanos());
+    private void deferIfLeased(ElectionMessage.VoteRequest request, @Nullable ElectionRefusal rejection) {
+        if (rejection == ElectionRefusal.LEASE) {
+            context.deferredVote = new Deferred(request, context.nowNanos + context.settings.candidacyNanos());
         }
     }
 
-    /** Returns when {@link #due} has a question, or {@link Long#MAX_VALUE} for never. */
+    /** Returns when {@link #due} will return a request, or {@link Long#MAX_VALUE} for never. */
     long dueNanos() {
         long endNanos = context.followed.lease.untilNanos();
-        return context.early == null || endNanos > context.early.untilNanos ? Long.MAX_VALUE : endNanos;
+        return context.deferredVote == null || endNanos > context.deferredVote.untilNanos ? Long.MAX_VALUE : endNanos;
     }
 
-    /** Returns the question that is to be answered again now, once. */
-    ElectionMessage.@Nullable Question due() {
-        Early due = context.early;
+    /** Removes and returns the deferred request if it is due. */
+    ElectionMessage.@Nullable VoteRequest due() {
+        Deferred due = context.deferredVote;
         if (due == null || context.nowNanos < dueNanos()) {
             return null;
         }
-        context.early = null;
-        return due.question;
+        context.deferredVote = null;
+        return due.request;
     }
 
-    private @Nullable ElectionRefusal objection(ElectionMessage.PreVote ask) {
-        if (ask.term() <= context.term()) {
+    private @Nullable ElectionRefusal validate(ElectionMessage.PreVote request) {
+        if (request.term() <= context.term()) {
             return ElectionRefusal.STALE_TERM;
         }
-        return ask.stamp().isBefore(context.configuration().stamp())
+        return request.stamp().isBefore(context.configuration().stamp())
                 ? ElectionRefusal.STALE_CONFIGURATION
-                : hindrance(ask.origin());
+                : checkEligible(request.origin());
     }
 
-    private @Nullable ElectionRefusal objection(ElectionMessage.Vote ask) {
-        boolean present = ask.term() == context.term();
+    private @Nullable ElectionRefusal validate(ElectionMessage.Vote request) {
+        boolean currentTerm = request.term() == context.term();
         long leader = context.followed.leader();
-        if (ask.term() < context.term()) {
+        if (request.term() < context.term()) {
             return ElectionRefusal.STALE_TERM;
         }
-        if (ask.stamp().isBefore(context.configuration().stamp())) {
+        if (request.stamp().isBefore(context.configuration().stamp())) {
             return ElectionRefusal.STALE_CONFIGURATION;
         }
-        if (present && leader != HardState.NOBODY && leader != ask.origin()) {
+        if (currentTerm && leader != HardState.NOBODY && leader != request.origin()) {
             return ElectionRefusal.SECOND_LEADER;
         }
-        boolean voted = present && context.vote() != HardState.NOBODY && context.vote() != ask.origin();
-        return voted ? ElectionRefusal.VOTED : hindrance(ask.origin());
+        boolean voted = currentTerm && context.vote() != HardState.NOBODY && context.vote() != request.origin();
+        return voted ? ElectionRefusal.VOTED : checkEligible(request.origin());
     }
 
-    private @Nullable ElectionRefusal hindrance(long candidate) {
+    private @Nullable ElectionRefusal checkEligible(long candidate) {
         if (context.abstains) {
             return ElectionRefusal.ABSTAINS;
         }

@@ -11,54 +11,54 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of other agents. The roster has those of the agent's own group, and the directories name most members
- * of the units above. The book itself remembers only the members of units that neither of them names.
+ * Resolves agent ids to addresses. The roster covers the agent's own group, and the directories cover most members of
+ * the units above. This class caches only the unit members that appear in neither.
  */
 public final class AddressBook {
-    private static final int MET_MAX = 512;
+    private static final int CACHED_MAX = 512;
 
     private final AgentContext local;
     private final LocalGroups groups;
-    /** By id, the first that were met first. */
-    private Map<Long, Address> met = Collections.emptyMap();
+    /** By id, in insertion order. */
+    private Map<Long, Address> cached = Collections.emptyMap();
 
     AddressBook(AgentContext local, LocalGroups groups) {
         this.local = local;
         this.groups = groups;
     }
 
-    /** Returns the address of a member of the group at a level, or null if this agent does not know it. */
+    /** Returns the address of a member of the group at a level, or null if it is unknown. */
     public @Nullable Address find(int level, long id) {
         Contact named = level == 0 ? null : groups.tree().member(level, id);
         if (named != null) {
             return named.address();
         }
-        Member mate = local.roster().find(id);
-        if (mate != null) {
-            return mate.address();
+        Member peer = local.roster().find(id);
+        if (peer != null) {
+            return peer.address();
         }
-        return level == 0 ? null : met.get(id);
+        return level == 0 ? null : cached.get(id);
     }
 
     /**
-     * Remembers the address of an agent that spoke to this one. Only a member of units has to know more than its roster.
-     * Beyond {@value #MET_MAX}, the one that was met first is forgotten.
+     * Caches a sender's address. Only unit members need addresses beyond their roster. Evicts the oldest beyond
+     * {@value #CACHED_MAX}.
      */
-    public void meet(long id, Address address) {
+    public void put(long id, Address address) {
         if (groups.highest() < 1 || local.roster().find(id) != null) {
             return;
         }
-        if (met.isEmpty()) {
-            met = new LinkedHashMap<>();
+        if (cached.isEmpty()) {
+            cached = new LinkedHashMap<>();
         }
-        met.put(id, address);
-        if (met.size() > MET_MAX) {
-            met.remove(met.keySet().iterator().next());
+        cached.put(id, address);
+        if (cached.size() > CACHED_MAX) {
+            cached.remove(cached.keySet().iterator().next());
         }
     }
 
-    /** Remembers the addresses of members of a unit. */
-    public void learn(TreeMessage.Roll roll) {
-        roll.members().forEach(member -> meet(member.id(), member.address()));
+    /** Caches the addresses of a unit's members. */
+    public void learn(TreeMessage.AddressList addresses) {
+        addresses.members().forEach(member -> put(member.id(), member.address()));
     }
 }

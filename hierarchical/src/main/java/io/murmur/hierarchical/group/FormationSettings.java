@@ -4,17 +4,17 @@ import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeMessage;
 
 /**
- * The settings of the tree's shape.
+ * The settings that shape the tree.
  *
  * @param groupMax a group with more live members is split; 4..128
- * @param groupMin a group with fewer members joins another one that has room; at most half of {@code groupMax}
- * @param reportNanos the time between two reports of a member to its leader
- * @param vanishedNanos a group counts as gone if its leader has been silent for so long
- * @param orphanNanos a member looks for another group if its own has had no leader for so long
- * @param nearNanos an agent that answers within this time is near, so that a joining agent looks no further; 0 or more
- * @param forgetNanos how long a group that is out of reach is waited for; dead members are remembered for as long
- * @param tellings how many members one agent tells of a split or merge in one interval
- * @param relays to how many other members one member relays such an order; 0..{@value TreeMessage#CONTACTS_MAX}
+ * @param groupMin a group with fewer members merges into one with spare capacity; at most half of {@code groupMax}
+ * @param reportNanos the interval between a member's reports to its leader
+ * @param vanishedNanos a group is considered lost when its leader has not reported for this long
+ * @param orphanNanos a member searches for another group when its own has been leaderless for this long
+ * @param nearNanos a joining agent stops searching when an offer arrives within this round-trip time; 0 or more
+ * @param forgetNanos how long an unreachable group is remembered, like a dead member
+ * @param tellings the maximum number of split or merge orders that an agent sends per interval
+ * @param relays the maximum number of members to which one member relays an order; 0..{@value TreeMessage#CONTACTS_MAX}
  */
 public record FormationSettings(
         int groupMax,
@@ -30,11 +30,11 @@ public record FormationSettings(
 
     public FormationSettings {
         if (groupMax < 4 || groupMax > Ids.MAX || groupMin < 0 || groupMin > groupMax / 2) {
-            throw new IllegalArgumentException("groups of " + groupMin + " to " + groupMax + " members: at most "
-                    + Ids.MAX + ", and at least twice as many as the least");
+            throw new IllegalArgumentException("invalid group size " + groupMin + " to " + groupMax
+                    + ": groupMax must be 4 to " + Ids.MAX + ", and groupMin at most half of it");
         }
         if (nearNanos < 0) {
-            throw new IllegalArgumentException("near agents take " + nearNanos + " ns to answer");
+            throw new IllegalArgumentException("near must not be negative: " + nearNanos + " ns");
         }
         if (reportNanos < MILLI
                 || vanishedNanos < reportNanos
@@ -44,7 +44,8 @@ public record FormationSettings(
                 || relays > TreeMessage.CONTACTS_MAX
                 || forgetNanos < vanishedNanos) {
             throw new IllegalArgumentException(
-                    "the time between reports is the shortest of all times, and an order is told to one member at least");
+                    "the report interval must be at least 1ms and no longer than any timeout,"
+                            + " and the limits on orders must be in range");
         }
     }
 
@@ -53,13 +54,13 @@ public record FormationSettings(
         return forgetNanos / MILLI;
     }
 
-    /** Returns these settings with another size of groups. */
+    /** Returns these settings with other group size limits. */
     public FormationSettings withGroups(int max, int min) {
         return new FormationSettings(
                 max, min, reportNanos, vanishedNanos, orphanNanos, nearNanos, forgetNanos, tellings, relays);
     }
 
-    /** Returns the settings for a local network. */
+    /** Returns the defaults for a local network. */
     public static FormationSettings lan() {
         return new FormationSettings(
                 128, 32, 1_000 * MILLI, 5_000 * MILLI, 10_000 * MILLI, 5 * MILLI, 86_400_000 * MILLI, 16, 7);

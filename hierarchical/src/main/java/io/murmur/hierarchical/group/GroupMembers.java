@@ -12,11 +12,11 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the members of a group or unit, as far as one of them sees. */
+/** Derives the observed membership of a group or unit. */
 final class GroupMembers {
     private GroupMembers() {}
 
-    /** Returns the members of a group of agents: all that the roster has as live. */
+    /** Returns the members of a level-0 group: the live members of the roster. */
     static Ids ofGroup(Roster roster) {
         long[] ids = new long[Ids.MAX];
         int count = 0;
@@ -30,12 +30,12 @@ final class GroupMembers {
     }
 
     /**
-     * Returns the members of a unit, which are the leaders of its groups. Adds the nodes of the unit's descriptor,
-     * since a new member may know no others, and a new leader's voters, since they may not have reported yet.
+     * Returns the members of a unit, which are the leaders of its groups. Includes the unit's nodes, because a new
+     * member may know no others, and a new leader's voters, because they may not have reported yet.
      *
-     * @param self the agent that asks, one of the members
-     * @param membership its part in the unit, or null if it has none yet
-     * @param isNew whether it became the unit's leader a short time ago
+     * @param self this agent's id
+     * @param membership its membership of the unit, or null if it has none yet
+     * @param isNew whether it recently became the unit's leader
      */
     static Ids ofUnit(int level, long self, KnownTree tree, @Nullable LocalGroup membership, boolean isNew) {
         Set<Long> ids = new LinkedHashSet<>();

@@ -4,13 +4,13 @@ import io.murmur.hierarchical.election.ElectionSettings;
 import io.murmur.hierarchical.spread.SpreadSettings;
 
 /**
- * All settings of the tree. The agents of a swarm should agree on them, except for the priority.
+ * All settings of the tree. Except for the priority, they should be the same on every agent.
  *
- * @param spread how updates travel along the tree
- * @param election how leaders are elected
- * @param formation the shape of the tree
- * @param priority this agent's priority in elections, 0..100
- * @param intervalNanos the gossip interval, to which all limits on datagrams refer
+ * @param spread the multicast settings
+ * @param election the election settings
+ * @param formation the settings that shape the tree
+ * @param priority this agent's election priority, 0..100
+ * @param intervalNanos the gossip interval, to which all send limits refer
  */
 public record HierarchySettings(
         SpreadSettings spread,
@@ -19,14 +19,14 @@ public record HierarchySettings(
         int priority,
         long intervalNanos) {
     /**
-     * The number of members that a leader tells of the units above in one interval. It tells more as long as it has
-     * sent less than half of what it may.
+     * The number of members per interval that a leader can always update about the units above. It updates more while
+     * it is below half of its send limit.
      */
-    public static final int TOLD_MAX = 10;
+    public static final int UPDATES_PER_INTERVAL = 10;
 
-    private static final int PRIORITY_USUAL = 50;
+    private static final int DEFAULT_PRIORITY = 50;
     private static final long MILLI = 1_000_000L;
-    /** The levels of units in a swarm of a million agents. */
+    /** The number of unit levels in a swarm of a million agents. */
     private static final int LEVELS = 3;
 
     public HierarchySettings with(SpreadSettings newSpread) {
@@ -38,17 +38,17 @@ public record HierarchySettings(
     }
 
     /**
-     * Returns after which time every agent knows that a group is out of reach. The group's unit misses it, the news
-     * climbs the tree level by level, and leaders tell their members on the way down, some in each interval.
+     * Returns an upper bound on the time until every agent knows that a group is unreachable. The group's unit times it
+     * out, reports carry that up level by level, and leaders push it down at a limited rate.
      */
     public long noticeNanosMax() {
-        long toldNanos = Math.ceilDiv(formation.groupMax(), TOLD_MAX) * intervalNanos;
-        return formation.vanishedNanos() + LEVELS * (2 * formation.reportNanos() + toldNanos);
+        long updateNanos = Math.ceilDiv(formation.groupMax(), UPDATES_PER_INTERVAL) * intervalNanos;
+        return formation.vanishedNanos() + LEVELS * (2 * formation.reportNanos() + updateNanos);
     }
 
-    /** Returns the settings for a local network. */
+    /** Returns the defaults for a local network. */
     public static HierarchySettings lan() {
         return new HierarchySettings(
-                SpreadSettings.lan(), ElectionSettings.lan(), FormationSettings.lan(), PRIORITY_USUAL, 200 * MILLI);
+                SpreadSettings.lan(), ElectionSettings.lan(), FormationSettings.lan(), DEFAULT_PRIORITY, 200 * MILLI);
     }
 }

@@ -23,17 +23,17 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** This agent's part in one group: it runs the group's election with the agent's datagrams, timers and store. */
+/** This agent's membership of one group. Hosts the group's election on the agent's transport, timers and store. */
 public final class LocalGroup implements ElectionHost {
     /**
-     * Bits of a timer's token that the election may use. The bits above name the group, so that a timer of a group that
-     * the agent has left is not taken for one of the next group at the same level.
+     * The number of timer token bits that the election may use. The higher bits identify the group, so that a former
+     * group's timers do not fire in its successor.
      */
     private static final int GENERATION_SHIFT = 40;
 
     private static final int EXTENSION_BYTES = 3;
-    /** A member without a vote looks for another group after this part of the time that one with a vote waits. */
-    private static final int UNHEARD_DIVISOR = 3;
+    /** Divides the orphan timeout for a member that is not a voter. */
+    private static final int NON_VOTER_DIVISOR = 3;
 
     private final int level;
     private final long group;
@@ -42,17 +42,17 @@ public final class LocalGroup implements ElectionHost {
 
     private final AgentContext local;
     private final LocalGroups groups;
-    /** The agent wants to leave the unit, and takes part until the others have agreed on a configuration without it. */
+    /** Whether the agent is leaving the unit. It keeps voting until a configuration excludes it. */
     private boolean retired;
-    /** Tells the members of a unit each other's addresses. Null at level 0, where the roster has them. */
+    /** Piggybacks the addresses of unit members on election messages. Null at level 0, where the roster has them. */
     private final @Nullable MemberAddresses addresses;
     /** When a leader was last known. */
-    private long leaderlessNanos;
+    private long lastLedNanos;
     /** When this agent last won an election. */
     private long wonNanos;
 
-    /** The addresses that this agent knows of the members of a unit. */
-    private record Known(AddressBook book, int level) implements LongFunction<@Nullable Address> {
+    /** Resolves the addresses of a unit's members. */
+    private record Resolver(AddressBook book, int level) implements LongFunction<@Nullable Address> {
         @Override
         public @Nullable Address apply(long id) {
             return book.find(level, id);
@@ -60,11 +60,11 @@ public final class LocalGroup implements ElectionHost {
     }
 
     /**
-     * Becomes a member, and starts the election.
+     * Joins a group and starts its election.
      *
-     * @param level of the group, 0 for a group of agents
-     * @param replaced the group that this one came from, which has ended, or 0
-     * @param kept what the election must not have forgotten
+     * @param level the group's level, 0 for a group of agents
+     * @param replaced the dissolved group that this one succeeds, or 0
+     * @param kept the election's hard state
      */
     public LocalGroup(
             int level,
@@ -80,11 +80,11 @@ public final class LocalGroup implements ElectionHost {
         this.replaced = replaced;
         this.local = local;
         this.groups = groups;
-        this.leaderlessNanos = local.nowNanos();
-        this.addresses = level > 0 ? new MemberAddresses(new Known(groups.addresses(), level)) : null;
+        this.lastLedNanos = local.nowNanos();
+        this.addresses = level > 0 ? new MemberAddresses(new Resolver(groups.addresses(), level)) : null;
         this.election = new Election(group, local.id(), priority, settings, kept, local.random(), this);
         if (addresses != null) {
-            addresses.become(kept.configuration().members(), local.nowNanos());
+            addresses.setMembers(kept.configuration().members(), local.nowNanos());
         }
         this.election.start(local.nowNanos());
     }
@@ -101,12 +101,12 @@ public final class LocalGroup implements ElectionHost {
         return election;
     }
 
-    /** Returns the group that this one came from, which has ended, or 0. */
+    /** Returns the dissolved group that this one succeeds, or 0. */
     public long replaced() {
         return replaced;
     }
 
-    /** Takes a timer of this level, which may be one of a former group. */
+    /** Handles a timer of this level, ignoring those of former groups. */
     public void fire(long token) {
         if (token >>> GENERATION_SHIFT == generation() >>> GENERATION_SHIFT) {
             election.fire(local.nowNanos(), token ^ generation());
@@ -117,23 +117,20 @@ public final class LocalGroup implements ElectionHost {
         return (group & 0xFFFF) << GENERATION_SHIFT;
     }
 
-    /** Returns whether this agent is the leader. It may act for the group only while {@link #acts} says so. */
+    /** Returns whether this agent is the leader. It may act for the group only while {@link #acts} is true. */
     public boolean leads() {
         return election.state() == ElectionState.LEADER;
     }
 
     /**
-     * Returns whether this agent became leader less than {@code nanos} ago. Some members may not have reported to it
+     * Returns whether this agent became leader less than {@code nanos} ago, so that some members may not have reported
      * yet.
      */
-    boolean leadsSinceLess(long nanos) {
+    boolean wasElectedWithin(long nanos) {
         return leads() && local.nowNanos() - wonNanos < nanos;
     }
 
-    /**
-     * Leaves the unit as soon as it can do without this agent. A leader first waits for a member that it can hand over
-     * to.
-     */
+    /** Starts leaving the unit. A leader does so only once it has a successor. */
     public void retire() {
         if (!retired && election.mayLeave(local.nowNanos())) {
             retired = true;
@@ -141,17 +138,17 @@ public final class LocalGroup implements ElectionHost {
         }
     }
 
-    /** Returns whether {@link #retire} has begun to leave. */
+    /** Returns whether {@link #retire} has taken effect. */
     public boolean isRetired() {
         return retired;
     }
 
-    /** Returns whether this agent may act as leader now: it leads, and its lease runs. */
+    /** Returns whether this agent holds the leader lease. */
     public boolean acts() {
         return election.acts(local.nowNanos());
     }
 
-    /** Returns the leader, or null if none is known, if it is this agent, or if its address is unknown. */
+    /** Returns the leader, or null if it is unknown, is this agent, or has no known address. */
     public @Nullable Contact leader() {
         long leader = election.leader();
         Address address =
@@ -159,50 +156,48 @@ public final class LocalGroup implements ElectionHost {
         return address == null ? null : new Contact(leader, address);
     }
 
-    /** Returns whether the group has a leader now, as far as this agent can tell. */
+    /** Returns whether this agent leads, or follows a leader with an unexpired lease. */
     public boolean isLed() {
         return election.isLed(local.nowNanos());
     }
 
-    /** Returns for how long this agent has known no leader. */
+    /** Returns how long this agent has been without a leader. */
     public long leaderlessNanos() {
         if (isLed()) {
-            leaderlessNanos = local.nowNanos();
+            lastLedNanos = local.nowNanos();
         }
-        return local.nowNanos() - leaderlessNanos;
+        return local.nowNanos() - lastLedNanos;
     }
 
     /**
-     * Returns whether the group has had no leader for so long that the agent should look elsewhere. A member without a
-     * vote waits for a third of the time: it cannot help to elect anybody, and the group may have ended without telling
-     * it.
+     * Returns whether the group has been leaderless for so long that the agent should search for another. A non-voter
+     * waits a third of the time: it cannot help to elect a leader, and the group may have been dissolved without its
+     * knowledge.
      */
-    public boolean isAdrift(long orphanNanos) {
-        return leaderlessNanos() > (election.votes() ? orphanNanos : orphanNanos / UNHEARD_DIVISOR);
+    public boolean isOrphaned(long orphanNanos) {
+        return leaderlessNanos() > (election.votes() ? orphanNanos : orphanNanos / NON_VOTER_DIVISOR);
     }
 
-    /**
-     * Sends an election message. A unit has no roster, so a message that is to be relayed brings the addresses of
-     * members along.
-     */
+    /** Sends an election message. A unit has no roster, so relayable messages also carry members' addresses. */
     @Override
     public boolean send(long to, ElectionMessage message) {
         Address address = groups.addresses().find(level, to);
         if (address == null) {
-            return true; // lost, like any datagram; the leader reaches members that its relays do not
+            return true; // treated as packet loss; the leader contacts members that relays miss
         }
-        Message.Extension said = new Message.Extension(Bytes.of(ElectionWriter.write(message)));
+        Message.Extension extension = new Message.Extension(Bytes.of(ElectionWriter.write(message)));
         DatagramWriter datagram = local.open(address);
-        if (addresses != null && message instanceof ElectionMessage.Circular circular) {
-            int room = datagram.room() - said.body().length() - 2 * EXTENSION_BYTES - TreeMessage.ROLL_BYTES;
-            name(addresses.beside(circular, room, local.nowNanos()), datagram);
+        if (addresses != null && message instanceof ElectionMessage.Relayable circular) {
+            int space =
+                    datagram.room() - extension.body().length() - 2 * EXTENSION_BYTES - TreeMessage.ADDRESS_LIST_BYTES;
+            writeAddresses(addresses.select(circular, space, local.nowNanos()), datagram);
         }
-        return datagram.write(said) && local.sendUrgent(address, datagram);
+        return datagram.write(extension) && local.sendUrgent(address, datagram);
     }
 
-    private void name(List<Contact> members, DatagramWriter datagram) {
+    private void writeAddresses(List<Contact> members, DatagramWriter datagram) {
         if (!members.isEmpty()) {
-            datagram.write(TreeCodec.wrap(new TreeMessage.Roll(group, members)));
+            datagram.write(TreeCodec.wrap(new TreeMessage.AddressList(group, members)));
         }
     }
 
@@ -212,20 +207,20 @@ public final class LocalGroup implements ElectionHost {
     }
 
     @Override
-    public <T> T shared(T value) {
+    public <T> T intern(T value) {
         return groups.shared(value);
     }
 
     @Override
-    public boolean keep(long term, long vote) {
+    public boolean persist(long term, long vote) {
         return groups.store().keep(group, term, vote);
     }
 
     @Override
-    public boolean keep(Configuration configuration) {
+    public boolean persist(Configuration configuration) {
         boolean kept = groups.store().keep(group, configuration);
         if (kept && addresses != null) {
-            addresses.become(configuration.members(), local.nowNanos());
+            addresses.setMembers(configuration.members(), local.nowNanos());
         }
         return kept;
     }

@@ -20,12 +20,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups that this agent is a member of, by level, and what it knows of the tree. At level 0 that is its group of
- * agents. An agent that leads its group is also a member of the unit above, whose members are the leaders of groups;
- * and so on up the tree.
+ * This agent's memberships by level, and its view of the tree. Level 0 is its group of agents. A group's leader is also
+ * a member of the parent unit, and so on up the tree.
  *
- * <p>All changes of membership go through this class: {@link #enter} and {@link #join} are the only ways into a group
- * of agents, {@link #leave} is the only way out.
+ * <p>Every change of membership goes through this class: {@link #enter} and {@link #join} are the only ways into a
+ * level-0 group, and {@link #leave} is the only way out.
  */
 public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     private final AgentContext local;
@@ -34,21 +33,21 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     private final ValueInterner interner;
     private final AddressBook addresses;
     private List<LocalGroup> memberships = List.of();
-    /** Null until the agent leaves or gives up a group. */
+    /** Null until the agent leaves or abandons a group. */
     private @Nullable FormerGroups former;
 
     private KnownTree tree;
-    private final boolean anew;
+    private final boolean preformed;
 
-    /** The live members of the group of agents, as {@link #counted} has them. */
-    private Ids mates = Ids.NONE;
+    /** The live members of the level-0 group, cached for the roster {@link #cachedRoster}. */
+    private Ids liveMembers = Ids.NONE;
 
-    private @Nullable Roster counted;
+    private @Nullable Roster cachedRoster;
 
     /**
-     * The groups of an agent that has not started.
+     * Creates the memberships of an agent that has not started.
      *
-     * @param tree what it knows of the tree from the start, or {@link KnownTree#NONE}
+     * @param tree the initial view of the tree, or {@link KnownTree#NONE}
      */
     public LocalGroups(
             AgentContext local,
@@ -61,30 +60,28 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         this.store = store;
         this.interner = interner;
         this.tree = tree;
-        this.anew = tree.unit(0) != null;
+        this.preformed = tree.unit(0) != null;
         this.addresses = new AddressBook(local, this);
     }
 
-    // --- what it knows of the tree ---------------------------------------------------------------------------------
+    // --- view of the tree ------------------------------------------------------------------------------------------
 
-    /** Returns what the agent knows of the tree. */
     public KnownTree tree() {
         return tree;
     }
 
-    /** Does what {@link #tree()} does, for classes that know a supplier only. */
     @Override
     public KnownTree get() {
         return tree;
     }
 
-    /** Returns whether the agent was started with a place in a tree. All agents of that tree then start together. */
-    public boolean isAnew() {
-        return anew;
+    /** Returns whether the agent started in a preformed tree, whose agents all start together. */
+    public boolean isPreformed() {
+        return preformed;
     }
 
-    /** Replaces what the agent knows of the tree, and remembers the units that it leaves. */
-    @SuppressWarnings("ReferenceEquality") // an unchanged tree is interned already, and need not be looked up again
+    /** Replaces the view of the tree, and records the units that the agent leaves. */
+    @SuppressWarnings("ReferenceEquality") // an unchanged tree is already interned
     public void tree(KnownTree next) {
         if (next != tree) {
             rememberUnits(next);
@@ -102,26 +99,25 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         }
     }
 
-    /** Returns the nodes of the last units that this agent was below, as it knew them. */
+    /** Returns the last known nodes of this agent's former ancestor units. */
     public List<Contact> formerNodes() {
         return former == null ? List.of() : former.nodes();
     }
 
-    /** Returns a value that equals the given one, and that other agents of this host hold as well. */
     @Override
     public <T> T shared(T value) {
         return interner.shared(value);
     }
 
-    /** Remembers that a group or unit was given up. Its agents may come back. */
-    public void miss(long group) {
-        former().miss(group, local.nowMillis());
+    /** Records that a group or unit was abandoned. Its agents may return. */
+    public void markMissing(long group) {
+        former().markMissing(group, local.nowMillis());
     }
 
-    /** Returns whether a group that was given up may still come back. */
-    public boolean misses() {
+    /** Returns whether an abandoned group may still return. */
+    public boolean hasMissing() {
         return former != null
-                && former.misses(local.nowMillis() - settings.formation().forgetMillis(), tree);
+                && former.hasMissing(local.nowMillis() - settings.formation().forgetMillis(), tree);
     }
 
     private FormerGroups former() {
@@ -131,14 +127,14 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         return former;
     }
 
-    // --- the groups it is a member of ------------------------------------------------------------------------------
+    // --- memberships -----------------------------------------------------------------------------------------------
 
-    /** Returns the agent's part in its group at a level, or null if it has none there. */
+    /** Returns the agent's membership at a level, or null. */
     public @Nullable LocalGroup at(int level) {
         return level >= 0 && level < memberships.size() ? memberships.get(level) : null;
     }
 
-    /** Returns the agent's part in a group, or null if it is no member. */
+    /** Returns the agent's membership of a group, or null. */
     public @Nullable LocalGroup of(long group) {
         for (LocalGroup membership : memberships) {
             if (membership.group() == group) {
@@ -148,12 +144,12 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         return null;
     }
 
-    /** Returns the highest level at which the agent is a member of a group, or -1. */
+    /** Returns the highest level at which the agent is a member, or -1. */
     public int highest() {
         return memberships.size() - 1;
     }
 
-    /** Returns the groups that this agent may act as leader of at a moment. */
+    /** Returns the groups in which this agent holds the leader lease at {@code nowNanos}. */
     public List<Long> led(long nowNanos) {
         List<Long> led = new ArrayList<>(0);
         for (LocalGroup membership : memberships) {
@@ -165,8 +161,8 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     }
 
     /**
-     * Returns the highest group that this agent leads, if nobody leads above it: it is the top of the tree, or the unit
-     * above has had no leader for {@code orphanNanos}. Otherwise null.
+     * Returns the highest group that this agent leads, if it is the top of the tree or its parent unit has been
+     * leaderless for {@code orphanNanos}. Otherwise returns null.
      */
     public @Nullable LocalGroup top(long orphanNanos) {
         LocalGroup led = null;
@@ -174,26 +170,26 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
             led = memberships.get(level);
         }
         LocalGroup above = led == null ? null : at(led.level() + 1);
-        boolean adrift = above != null && above.isAdrift(orphanNanos);
-        return led != null && (adrift || tree.top() == led.level()) ? led : null;
+        boolean orphaned = above != null && above.isOrphaned(orphanNanos);
+        return led != null && (orphaned || tree.top() == led.level()) ? led : null;
     }
 
-    // --- coming and going ------------------------------------------------------------------------------------------
+    // --- joining and leaving ---------------------------------------------------------------------------------------
 
     /**
-     * Becomes a member of a group of agents. From now on every datagram names the group, and the agent takes part in
-     * electing its leader.
+     * Enters a level-0 group. From then on every datagram carries the group's id, and the agent takes part in its
+     * election.
      *
-     * @param members what is believed of the group's members; the agent is one of them
-     * @param replaced the group that was split to become this one, or 0
-     * @param configuration what the election begins with if the agent was never a member before
+     * @param members the initial roster, which includes this agent
+     * @param replaced the group whose split created this one, or 0
+     * @param configuration the election's initial configuration, unless the agent has been a member before
      */
     public void enter(long group, Roster members, long replaced, Configuration configuration) {
         local.changeGroup(group, members);
-        takePart(0, group, replaced, configuration);
+        addMembership(0, group, replaced, configuration);
     }
 
-    /** Enters a group of agents of which nothing is known but the id, and the members that are in the roster. */
+    /** Enters a level-0 group with the current roster, knowing only the group's id. */
     public void join(long group, Configuration configuration) {
         tree(KnownTree.NONE.with(new Descriptor(group, 0, 0, 0, List.of())));
         enter(group, local.roster(), 0, configuration);
@@ -201,8 +197,8 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     }
 
     /**
-     * Leaves the group of agents, and every unit above it. The agent then knows only itself. It raises its incarnation,
-     * so that its next group believes its own word and not what members of this one still say of it.
+     * Leaves the level-0 group and all units, and resets the roster to this agent alone. Increments the incarnation, so
+     * that the agent's claim in its next group overrides stale claims from this one.
      */
     public void leave() {
         leaveUnits(1);
@@ -213,15 +209,15 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         local.changeGroup(0, Roster.of(List.of(self.with(Member.following(self.incarnation()), Status.ALIVE))));
     }
 
-    /** Becomes a member of a unit, instead of the one that the agent was a member of at that level. */
+    /** Enters a unit, replacing any membership at that level. */
     public void enterUnit(int level, long unit, long replaced, Configuration configuration) {
-        takePart(level, unit, replaced, configuration);
+        addMembership(level, unit, replaced, configuration);
     }
 
-    private void takePart(int level, long group, long replaced, Configuration configuration) {
+    private void addMembership(int level, long group, long replaced, Configuration configuration) {
         LocalGroup before = at(level);
         HardState kept =
-                before != null && before.group() == group ? before.election().kept() : remembered(group);
+                before != null && before.group() == group ? before.election().hardState() : remembered(group);
         LocalGroup membership = new LocalGroup(
                 level,
                 group,
@@ -241,16 +237,16 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         if (level == 0) {
             store.group(group);
         }
-        tellMembers(membership); // an election refuses messages of agents that it does not know as members
+        updateMembers(membership); // an election rejects messages from unknown members
     }
 
-    /** Founds a unit above the highest group that the agent leads, as its only member. */
+    /** Founds a unit above the highest group that the agent leads, with the agent as its only member. */
     public void foundAbove(Descriptor unit) {
         tree(tree.upTo(unit.level() - 1).with(unit).with(Directory.empty(unit.group(), unit.level())));
         enterUnit(unit.level(), unit.group(), 0, Configuration.founding(Ids.of(local.id())));
     }
 
-    /** Leaves the units from a level on at once. Where the agent leads, it hands over. */
+    /** Immediately leaves the units at {@code level} and above, transferring leadership where it leads. */
     public void leaveUnits(int level) {
         while (memberships.size() > level) {
             LocalGroup membership = removeHighest();
@@ -260,16 +256,16 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
     }
 
     /**
-     * Retires from the units from a level on. The agent keeps voting there until the others have agreed on a
-     * configuration without it: in a unit of two, the other one could not decide anything alone.
+     * Retires from the units at {@code level} and above. The agent keeps voting until a configuration excludes it; in a
+     * unit of two, the other member could not form a quorum alone.
      *
-     * @param patienceNanos the agent also leaves a unit that has had no leader for so long
+     * @param timeoutNanos the agent also leaves a unit that has been leaderless for this long
      */
-    public void retire(int level, long patienceNanos) {
+    public void retire(int level, long timeoutNanos) {
         for (int at = level; at < memberships.size(); at++) {
             memberships.get(at).retire();
         }
-        while (memberships.size() > level && isDone(memberships.getLast(), patienceNanos)) {
+        while (memberships.size() > level && isDone(memberships.getLast(), timeoutNanos)) {
             remember(removeHighest());
         }
     }
@@ -280,76 +276,78 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         return membership;
     }
 
-    private boolean isDone(LocalGroup membership, long patienceNanos) {
+    private boolean isDone(LocalGroup membership, long timeoutNanos) {
         return !membership.election().configuration().contains(local.id())
-                || membership.leaderlessNanos() > patienceNanos;
+                || membership.leaderlessNanos() > timeoutNanos;
     }
 
-    /** Remembers the election's hard state: an agent that comes back to a group must not vote twice in one term. */
+    /** Retains the hard state, so that an agent that returns to a group cannot vote twice in a term. */
     private void remember(LocalGroup membership) {
         former().leave(
                         membership.group(),
-                        membership.election().kept(),
+                        membership.election().hardState(),
                         membership.election().leader());
     }
 
     private @Nullable HardState remembered(long group) {
-        return former == null ? null : former.kept(group);
+        return former == null ? null : former.hardState(group);
     }
 
-    /** Returns the hard state of the elections that this agent takes or took part in, by group. */
-    public Map<Long, HardState> kept() {
-        Map<Long, HardState> kept = former == null ? new LinkedHashMap<>() : former.kept();
+    /** Returns the hard state of this agent's current and former elections, by group. */
+    public Map<Long, HardState> hardStates() {
+        Map<Long, HardState> kept = former == null ? new LinkedHashMap<>() : former.hardState();
         memberships.forEach(
-                membership -> kept.put(membership.group(), membership.election().kept()));
+                membership -> kept.put(membership.group(), membership.election().hardState()));
         return kept;
     }
 
-    /** Returns whether an agent led a group that this agent was a member of, or had a vote in it. */
-    public boolean decided(long group, long agent) {
-        return former != null && former.decided(group, agent);
+    /** Returns whether an agent was the leader or a voter of one of this agent's former groups. */
+    public boolean wasVoterOrLeader(long group, long agent) {
+        return former != null && former.wasVoterOrLeader(group, agent);
     }
 
-    // --- their members ---------------------------------------------------------------------------------------------
+    // --- observed members ------------------------------------------------------------------------------------------
 
-    /** Tells each election which members this agent sees in its group. */
-    public void tellMembers() {
-        memberships.forEach(this::tellMembers);
+    /** Passes the observed membership to every election. */
+    public void updateMembers() {
+        memberships.forEach(this::updateMembers);
     }
 
-    /** Tells one election which members this agent sees in its group. */
-    public void tellMembers(LocalGroup membership) {
+    /** Passes the observed membership to one election. */
+    public void updateMembers(LocalGroup membership) {
         Ids members = members(membership.level());
         if (members.size() > 0) {
             membership.election().members(local.nowNanos(), members);
         }
     }
 
-    /** Returns the members of the group at a level as far as this agent sees them, itself included. */
+    /** Returns the observed membership at a level, including this agent. */
     public Ids members(int level) {
         LocalGroup membership = at(level);
         boolean isNew = membership != null
-                && membership.leadsSinceLess(settings.formation().vanishedNanos());
-        return level == 0 ? mates() : interner.shared(GroupMembers.ofUnit(level, local.id(), tree, membership, isNew));
+                && membership.wasElectedWithin(settings.formation().vanishedNanos());
+        return level == 0
+                ? liveMembers()
+                : interner.shared(GroupMembers.ofUnit(level, local.id(), tree, membership, isNew));
     }
 
-    @SuppressWarnings("ReferenceEquality") // a roster never changes
-    private Ids mates() {
+    @SuppressWarnings("ReferenceEquality") // rosters are immutable
+    private Ids liveMembers() {
         Roster roster = local.roster();
-        if (roster != counted) {
-            mates = interner.shared(GroupMembers.ofGroup(roster));
-            counted = roster;
+        if (roster != cachedRoster) {
+            liveMembers = interner.shared(GroupMembers.ofGroup(roster));
+            cachedRoster = roster;
         }
-        return mates;
+        return liveMembers;
     }
 
-    /** Returns how many live members the group at a level has, as far as this agent sees. */
+    /** Returns the number of live members that this agent observes at a level. */
     public int size(int level) {
         Directory directory = tree.directory(level);
         return level == 0 ? local.roster().live() : directory == null ? 0 : directory.size();
     }
 
-    /** Returns whether each group has a leader, or does without this agent's vote. */
+    /** Returns whether every group in which this agent votes has a leader. */
     public boolean areLed() {
         for (LocalGroup membership : memberships) {
             if (!membership.isLed() && membership.election().votes()) {
@@ -359,33 +357,31 @@ public final class LocalGroups implements Supplier<KnownTree>, ValueInterner {
         return true;
     }
 
-    /** Takes an election message. Returns false if the agent is no member of the group that it is about. */
+    /** Delivers an election message. Returns false if the agent is not a member of its group. */
     public boolean receive(long from, ElectionMessage message) {
         LocalGroup membership = of(message.group());
         if (membership == null) {
             return false;
         }
         if (membership.level() == 0 && !membership.isLed()) {
-            // a new member's roster grows with each datagram, and the first heartbeat must count
-            tellMembers(membership);
+            // a new member's roster is still growing, and its first heartbeat must be accepted
+            updateMembers(membership);
         }
         membership.election().receive(local.nowNanos(), from, message);
         return true;
     }
 
-    // --- what its groups have in common ----------------------------------------------------------------------------
+    // --- shared services -------------------------------------------------------------------------------------------
 
-    /** Returns where the host keeps the hard state of elections. */
     public ElectionStore store() {
         return store;
     }
 
-    /** Returns the addresses of other agents. */
     public AddressBook addresses() {
         return addresses;
     }
 
-    /** Returns this agent as others reach it. */
+    /** Returns this agent's id and advertised address. */
     public Contact self() {
         return new Contact(local.id(), local.self().address());
     }

@@ -15,37 +15,37 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the members of a unit whose addresses travel with an election message. Those that the receiver must relay the
- * message to come first. The newest members follow, since only the leader knows them yet, and then all others in turn.
- * Questions of candidates always bring addresses, heartbeats only for a while after a change.
+ * Chooses the unit members whose addresses are piggybacked on an election message. The receiver's relay targets come
+ * first, then the newest members, which only the leader may know, then the rest in round-robin order. Vote requests and
+ * transfers always carry addresses; heartbeats do so only briefly after a reconfiguration.
  */
 final class MemberAddresses {
-    /** Heartbeats bring addresses for so long after the members changed. */
-    private static final long TOLD_NANOS = 5_000_000_000L;
+    /** How long heartbeats carry addresses after a reconfiguration. */
+    private static final long PIGGYBACK_NANOS = 5_000_000_000L;
 
-    /** The most members that count as new. */
+    /** The maximum number of members that count as new. */
     private static final int FRESH_MAX = 24;
 
-    /** No room is left: the next address did not fit. */
+    /** Marks that the next address did not fit. */
     private static final int FULL = -1;
 
     private final LongFunction<@Nullable Address> addresses;
     private Ids members = Ids.NONE;
     private List<Long> fresh = List.of();
     private long untilNanos;
-    private int turn;
+    private int cursor;
 
     /**
-     * Begins without members.
+     * Starts without members.
      *
-     * @param addresses returns where a member is reached, or null if that is unknown
+     * @param addresses resolves a member's address, or returns null if it is unknown
      */
     MemberAddresses(LongFunction<@Nullable Address> addresses) {
         this.addresses = addresses;
     }
 
-    /** Replaces the members. Those that were not there before are new. */
-    void become(Ids next, long nowNanos) {
+    /** Replaces the members, and marks the added ones as new. */
+    void setMembers(Ids next, long nowNanos) {
         Set<Long> latest = new LinkedHashSet<>();
         for (int i = 0; members.size() > 0 && i < next.size(); i++) {
             if (!members.contains(next.at(i))) {
@@ -55,43 +55,43 @@ final class MemberAddresses {
         fresh.stream().filter(next::contains).forEach(latest::add);
         fresh = latest.stream().limit(FRESH_MAX).toList();
         members = next;
-        untilNanos = nowNanos + TOLD_NANOS;
+        untilNanos = nowNanos + PIGGYBACK_NANOS;
     }
 
-    /** Returns the members to name beside a message, as many as fit into {@code room} bytes. */
-    List<Contact> beside(ElectionMessage.Circular message, int room, long nowNanos) {
-        List<Contact> named = new ArrayList<>();
+    /** Returns as many members to piggyback on a message as fit into {@code space} bytes. */
+    List<Contact> select(ElectionMessage.Relayable message, int space, long nowNanos) {
+        List<Contact> contacts = new ArrayList<>();
         if (message instanceof ElectionMessage.Heartbeat && nowNanos >= untilNanos) {
-            return named;
+            return contacts;
         }
         Slice slice = message.slice();
-        int left = room;
-        for (int place = 0; !slice.isEmpty() && place < members.size(); place++) {
-            left = slice.contains(place) ? name(named, members.at(place), left) : left;
+        int left = space;
+        for (int index = 0; !slice.isEmpty() && index < members.size(); index++) {
+            left = slice.contains(index) ? append(contacts, members.at(index), left) : left;
         }
         for (long id : fresh) {
-            left = name(named, id, left);
+            left = append(contacts, id, left);
         }
         for (int i = 0; i < members.size() && left >= 0; i++) {
-            turn %= members.size();
-            left = name(named, members.at(turn), left);
-            turn += left < 0 ? 0 : 1; // a member that does not fit is the first one next time
+            cursor %= members.size();
+            left = append(contacts, members.at(cursor), left);
+            cursor += left < 0 ? 0 : 1; // a member that does not fit goes first next time
         }
-        return named;
+        return contacts;
     }
 
-    /** Adds a member if its address is known. Returns the bytes that are left, or {@link #FULL} if it did not fit. */
-    private int name(List<Contact> named, long id, int room) {
+    /** Adds a member if its address is known. Returns the remaining bytes, or {@link #FULL} if it did not fit. */
+    private int append(List<Contact> contacts, long id, int space) {
         Address address = addresses.apply(id);
-        if (address == null || named.stream().anyMatch(contact -> contact.id() == id)) {
-            return room;
+        if (address == null || contacts.stream().anyMatch(contact -> contact.id() == id)) {
+            return space;
         }
         Contact contact = new Contact(id, address);
         int bytes = TreeCodec.bytes(contact);
-        if (bytes > room || named.size() == TreeMessage.ROLL_MAX) {
+        if (bytes > space || contacts.size() == TreeMessage.ADDRESS_LIST_MAX) {
             return FULL;
         }
-        named.add(contact);
-        return room - bytes;
+        contacts.add(contact);
+        return space - bytes;
     }
 }

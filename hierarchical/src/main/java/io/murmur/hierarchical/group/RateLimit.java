@@ -3,43 +3,43 @@ package io.murmur.hierarchical.group;
 import io.murmur.protocol.host.AgentContext;
 
 /**
- * Limits how often something is done in one interval. If there are too many requests, chance decides, and not their
- * order. Otherwise the same agents could always come too late.
+ * Grants a limited number of permits per interval. Under overload it admits requests at random, so that agents that
+ * always arrive late are not starved.
  */
 public final class RateLimit {
     private final AgentContext local;
     private final long intervalNanos;
-    private final int most;
-    private long beganNanos = Long.MIN_VALUE / 2;
-    private int asked;
-    private int askedBefore;
-    private int taken;
+    private final int max;
+    private long startedNanos = Long.MIN_VALUE / 2;
+    private int requests;
+    private int previousRequests;
+    private int granted;
 
-    public RateLimit(AgentContext local, long intervalNanos, int most) {
+    public RateLimit(AgentContext local, long intervalNanos, int max) {
         this.local = local;
         this.intervalNanos = intervalNanos;
-        this.most = most;
+        this.max = max;
     }
 
-    /** Takes one turn, if one is left. An agent that gets none asks again later. */
-    public boolean take() {
-        return take(0);
+    /** Acquires a permit if one is available. */
+    public boolean tryAcquire() {
+        return tryAcquire(0);
     }
 
-    /** Takes one turn, and allows {@code room} more turns than were taken if that is above the limit. */
-    public boolean take(int room) {
-        long passedNanos = local.nowNanos() - beganNanos;
+    /** Acquires a permit. The limit is raised to the permits already granted plus {@code headroom}, if that is higher. */
+    public boolean tryAcquire(int headroom) {
+        long passedNanos = local.nowNanos() - startedNanos;
         if (passedNanos >= intervalNanos) {
-            askedBefore = passedNanos < 2 * intervalNanos ? asked : 0;
-            beganNanos = local.nowNanos();
-            asked = 0;
-            taken = 0;
+            previousRequests = passedNanos < 2 * intervalNanos ? requests : 0;
+            startedNanos = local.nowNanos();
+            requests = 0;
+            granted = 0;
         }
-        asked++;
-        int limit = Math.max(most, taken + room);
-        boolean lucky = askedBefore <= limit || local.random().nextInt(askedBefore) < limit;
-        boolean may = taken < limit && lucky;
-        taken += may ? 1 : 0;
-        return may;
+        requests++;
+        int limit = Math.max(max, granted + headroom);
+        boolean sampled = previousRequests <= limit || local.random().nextInt(previousRequests) < limit;
+        boolean allowed = granted < limit && sampled;
+        granted += allowed ? 1 : 0;
+        return allowed;
     }
 }

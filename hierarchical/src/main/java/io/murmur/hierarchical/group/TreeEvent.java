@@ -3,54 +3,54 @@ package io.murmur.hierarchical.group;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.protocol.host.Event;
 
-/** Everything that happens to the shape of the tree, as an observer learns of it. */
+/** An observable event in the maintenance of the tree. */
 public sealed interface TreeEvent extends Event.Extended {
-    /** Something happened in the election of a group. */
+    /** An event of a group's election. */
     record Elected(int level, long group, ElectionEvent event) implements TreeEvent {}
 
-    /** This agent became a member of another group; {@code before} is 0 if it had none. */
+    /** This agent joined another group; {@code before} is 0 if it had none. */
     record Regrouped(int level, long before, long group) implements TreeEvent {}
 
     /** This agent, as leader, split its group in two. */
     record Divided(int level, long group, int members) implements TreeEvent {}
 
-    /** This agent, as leader, ordered its group to join another one. */
+    /** This agent, as leader, ordered its group to merge into another. */
     record Merged(int level, long group, long into) implements TreeEvent {}
 
-    /** The unit that this agent leads has a new group, or one of its groups has new nodes. */
+    /** The unit that this agent leads listed a new group, or updated a group's descriptor. */
     record Listed(int level, long group, boolean isNew) implements TreeEvent {}
 
-    /** A group of the unit that this agent leads has not reported for long. */
+    /** A group of the unit that this agent leads stopped reporting and timed out. */
     record Vanished(int level, long group) implements TreeEvent {}
 
-    /** This agent gave up the unit above it, which found no leader for long. */
+    /** This agent abandoned its parent unit, which stayed leaderless. */
     record Abandoned(int level, long group) implements TreeEvent {}
 
-    /** This agent's question for the size of the swarm was answered, for the whole swarm or a part of it. */
+    /** A count request completed, with a full or partial result. */
     record Counted(int number, Census census) implements TreeEvent {}
 
-    /** Nobody answered this agent's question for the size of the swarm. */
+    /** A count request received no response. */
     record Uncounted(int number) implements TreeEvent {}
 
-    /** A joining agent was sent to other groups. */
+    /** A joining agent was referred to other groups. */
     record Referred(int contacts) implements TreeEvent {}
 
-    /** A message was refused and changed nothing. */
+    /** A message was rejected and had no effect. */
     record Refused(long from, Reason reason) implements TreeEvent {}
 
-    /** Why a message is refused. */
+    /** Why a message was rejected. The constants' names are exported as telemetry attribute values. */
     enum Reason {
-        /** The bytes are not a message. */
+        /** The message cannot be decoded. */
         MALFORMED,
-        /** The message is about a group that this agent is no member of. */
+        /** This agent is not a member of the message's group. */
         FOREIGN_GROUP,
         /** The sender does not lead the group. */
         NOT_THE_LEADER,
-        /** The sender is no member of the group. */
+        /** The sender is not a member of the group. */
         STRANGER,
-        /** The message contradicts itself. */
+        /** The message's fields are inconsistent. */
         DOES_NOT_ADD_UP,
-        /** The message answers a question that this agent did not ask, or did not ask the sender. */
+        /** The response matches no request that this agent sent to the sender. */
         UNASKED
     }
 }

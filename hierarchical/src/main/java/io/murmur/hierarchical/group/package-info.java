@@ -1,7 +1,7 @@
 /**
- * The groups that one agent is a member of. {@link io.murmur.hierarchical.group.LocalGroups} holds them by level and is
- * the only way into a group and out of it. Each {@link io.murmur.hierarchical.group.LocalGroup} runs the election of
- * one group. The settings and the events of the tree are here as well, since all packages above use them.
+ * An agent's group memberships, and the settings and events of the tree.
+ * {@link io.murmur.hierarchical.group.LocalGroups} holds the memberships by level, and is the only way to join or leave
+ * a group. Each {@link io.murmur.hierarchical.group.LocalGroup} hosts one group's election.
  */
 @NullMarked
 package io.murmur.hierarchical.group;

@@ -21,51 +21,50 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a group that is near, by zone labels and then by latency.
+ * Finds a nearby group, by zone labels and then by latency.
  *
- * <p>An agent that is asked where to join names nodes of groups in the asker's zone, or of groups that share as many
- * labels as possible. It names itself first if its own group is no farther. A member that knows no other groups names
- * nodes of its group, which do.
+ * <p>A responder refers the joining agent to nodes of the groups that share the most labels with it, and lists itself
+ * first if its own group is as near. A member without a directory refers to the nodes of its own group, which have one.
  *
- * <p>The joining agent sends its question on to those that it was told of. It joins the first that offers its own group
- * and answers as fast as a near agent does. After a few steps it joins the fastest that made an offer.
+ * <p>The joining agent queries the referred agents in parallel. It joins the first that offers its own group within the
+ * {@code near} round-trip time. After a few hops it settles for the fastest offer.
  */
 public final class GroupFinder {
-    /** Agents that one answer names. */
+    /** The maximum number of contacts in a referral. */
     private static final int OFFERED_MAX = 8;
-    /** Nodes that a member names if it knows no other groups. */
+    /** The number of nodes that a member without a directory refers to. */
     private static final int GUIDES = 2;
-    /** Steps after which an offer is taken even if it did not come from near. */
+    /** The hops after which even a slow offer is accepted. */
     private static final int RACES = 2;
 
-    /** Steps after which the agent joins anybody that it was told of. */
+    /** The hops after which the agent joins any referred contact. */
     private static final int HOPS_MAX = 5;
-    /** Reports between two searches for a nearer group, on average. */
-    private static final int LOOKS_EVERY = 5;
+    /** The mean number of ticks between probes for a nearer group. */
+    private static final int PROBE_TICKS = 5;
 
     private final AgentContext local;
     private final LocalGroups groups;
     private final FormationSettings settings;
     private final GroupMoves moves;
-    /** Agents that were known in the last group. */
+    /** Contacts from the previous group. */
     private List<Address> former = List.of();
-    /** The agents that are asked now, and those that were named beside them. */
+    /** The agents of the latest referral. */
     private List<Address> sought = List.of();
-    /** Steps that the search has taken since it began. */
+    /** The hops of the current search. */
     private int hops;
 
-    private long askedNanos;
-    /** The agent that offered its own group and answered fastest, and the time that it took. */
+    private long sentNanos;
+    /** The fastest agent to offer its own group. */
     private @Nullable Contact nearest;
 
     private long nearestNanos;
-    /** The member that was asked for a nearer group, or 0. */
-    private long guided;
+    /** The member with an outstanding probe for a nearer group, or 0. */
+    private long probed;
 
     /**
-     * The search of an agent that has not begun to look.
+     * Creates an idle finder.
      *
-     * @param moves know the seeds; the agent asks the first one before they are known there
+     * @param moves supplies the seeds lazily, because the first request precedes them
      */
     GroupFinder(AgentContext local, LocalGroups groups, FormationSettings settings, GroupMoves moves) {
         this.local = local;
@@ -74,20 +73,20 @@ public final class GroupFinder {
         this.moves = moves;
     }
 
-    // --- looking for a group ---------------------------------------------------------------------------------------
+    // --- searching -------------------------------------------------------------------------------------------------
 
-    /** Begins to look for a group: through the contacts if there are any, else through acquaintances and seeds. */
-    void begin(List<Contact> contacts, List<Address> acquaintances) {
-        former = acquaintances;
+    /** Starts a search through {@code contacts} or, if there are none, through former contacts and seeds. */
+    void start(List<Contact> contacts, List<Address> formerContacts) {
+        former = formerContacts;
         sought = contacts.stream().map(Contact::address).toList();
         hops = 0;
         nearest = null;
-        askOne(contacts.isEmpty() ? contacts() : sought);
+        joinAny(contacts.isEmpty() ? contacts() : sought);
     }
 
-    /** Remembers agents of a group that this agent leaves. */
-    void remember(List<Address> acquaintances) {
-        former = acquaintances;
+    /** Records contacts from the group that this agent is leaving. */
+    void remember(List<Address> formerContacts) {
+        former = formerContacts;
     }
 
     /** Returns all agents that may know a group. */
@@ -95,7 +94,7 @@ public final class GroupFinder {
         return Stream.of(sought, former, moves.seeds()).flatMap(List::stream).toList();
     }
 
-    private void askOne(List<Address> contacts) {
+    private void joinAny(List<Address> contacts) {
         if (!contacts.isEmpty()) {
             Address contact = contacts.get(local.random().nextInt(contacts.size()));
             local.send(contact, new Message.Join(local.self()));
@@ -103,67 +102,69 @@ public final class GroupFinder {
     }
 
     /**
-     * Begins the search anew if it has led to no group. If nobody has answered at all, it asks somebody to let the
-     * agent in.
+     * Restarts a search that has found no group. If there was no referral to follow, sends a join request to a random
+     * contact.
      */
     void tick() {
-        boolean begun = !sought.isEmpty() || !former.isEmpty();
-        if (begun && local.group() == 0 && local.lifecycle() == Lifecycle.JOINING) {
+        boolean started = !sought.isEmpty() || !former.isEmpty();
+        if (started && local.group() == 0 && local.lifecycle() == Lifecycle.JOINING) {
             boolean idle = hops == 0;
             hops = 0;
             nearest = null;
             if (idle) {
-                askOne(contacts());
+                joinAny(contacts());
             }
         }
     }
 
-    /** Asks an agent where to join. */
+    /** Requests a referral from an agent. */
     public void seek(Address guide) {
         if (hops == 0) {
-            askedNanos = local.nowNanos();
+            sentNanos = local.nowNanos();
         }
         TreeMessage seek = new TreeMessage.Seek(groups.self(), local.self().zone());
         local.send(guide, TreeCodec.wrap(seek));
     }
 
-    /** Takes an answer that names agents to ask. Returns false if this agent did not ask the sender. */
-    public boolean referred(TreeMessage.Referral referral, long from, Address by) {
-        boolean asked = contacts().contains(by);
-        if (asked) {
+    /** Handles a referral. Returns false if it is unsolicited. */
+    public boolean onReferral(TreeMessage.Referral referral, long from, Address by) {
+        boolean expected = contacts().contains(by);
+        if (expected) {
             follow(referral.contacts(), from, by);
         }
-        return asked;
+        return expected;
     }
 
-    /** Joins, or goes one step further. Only the first answer to each step counts. */
+    /** Joins a group or takes another hop. Only the first response of each hop counts. */
     private void follow(List<Contact> offered, long from, Address by) {
         if (offered.isEmpty() || (hops > 0 && !sought.contains(by))) {
             return;
         }
         boolean itself = offered.getFirst().id() == from;
         List<Contact> others = itself ? offered.subList(1, offered.size()) : offered;
-        long tookNanos = local.nowNanos() - askedNanos;
-        if (itself && (nearest == null || tookNanos < nearestNanos)) {
+        long roundTripNanos = local.nowNanos() - sentNanos;
+        if (itself && (nearest == null || roundTripNanos < nearestNanos)) {
             nearest = offered.getFirst();
-            nearestNanos = tookNanos;
+            nearestNanos = roundTripNanos;
         }
-        boolean near = itself && tookNanos <= settings.nearNanos();
+        boolean near = itself && roundTripNanos <= settings.nearNanos();
         if (near || others.isEmpty() || (itself && hops >= RACES) || hops >= HOPS_MAX) {
             join(nearest == null ? others.getFirst() : nearest, others);
         } else {
-            goOn(others);
+            nextHop(others);
         }
     }
 
-    private void goOn(List<Contact> others) {
+    private void nextHop(List<Contact> others) {
         hops++;
-        askedNanos = local.nowNanos();
+        sentNanos = local.nowNanos();
         sought = others.stream().map(Contact::address).toList();
         sought.forEach(this::seek);
     }
 
-    /** Asks to become a member. Keeps the others in mind, since an agent that is asked by many answers few. */
+    /**
+     * Sends a join request. Retains the other contacts as fallbacks, because an overloaded agent drops most requests.
+     */
     private void join(Contact chosen, List<Contact> others) {
         sought = Stream.concat(Stream.of(chosen), others.stream())
                 .map(Contact::address)
@@ -172,24 +173,24 @@ public final class GroupFinder {
         local.send(chosen.address(), new Message.Join(local.self()));
     }
 
-    /** Asks a node of this agent's group for a nearer group, now and then. */
-    void look() {
+    /** Occasionally probes a node of this agent's group for a nearer group. */
+    void probe() {
         Descriptor group = groups.tree().unit(0);
-        boolean now = local.random().nextInt(LOOKS_EVERY) == 0;
+        boolean now = local.random().nextInt(PROBE_TICKS) == 0;
         if (now && group != null && !group.nodes().isEmpty()) {
             Contact guide = any(group);
-            guided = guide.id();
+            probed = guide.id();
             seek(guide.address());
         }
     }
 
-    /** Returns nodes of nearer groups, if this is the answer to {@link #look}; else none. */
+    /** Returns the nodes of nearer groups if this is the response to {@link #probe}; otherwise an empty list. */
     List<Contact> nearer(TreeMessage.Referral referral, long from) {
         Descriptor group = groups.tree().unit(0);
-        if (guided == 0 || from != guided) {
+        if (probed == 0 || from != probed) {
             return List.of();
         }
-        guided = 0;
+        probed = 0;
         if (group == null
                 || referral.shared() <= group.zone().shared(local.self().zone())) {
             return List.of();
@@ -199,19 +200,16 @@ public final class GroupFinder {
                 .toList();
     }
 
-    // --- being asked -----------------------------------------------------------------------------------------------
+    // --- referrals -------------------------------------------------------------------------------------------------
 
-    /** Answers an agent that looks for a group. */
-    public void asked(TreeMessage.Seek seek, Reply reply) {
-        reply.say(TreeCodec.wrap(offers(seek.zone(), hasRoom())));
+    /** Responds to an agent that is searching for a group. */
+    public void onSeek(TreeMessage.Seek seek, Reply reply) {
+        reply.say(TreeCodec.wrap(offers(seek.zone(), hasCapacity())));
     }
 
-    /**
-     * Takes the question of an agent that wants to become a member. Returns whether it was sent to another group, since
-     * this one is full.
-     */
-    public boolean joins(Zone zone, Reply reply) {
-        if (hasRoom()) {
+    /** Refers a joining agent elsewhere if this group is full. Returns whether it did. */
+    public boolean referIfFull(Zone zone, Reply reply) {
+        if (hasCapacity()) {
             return false;
         }
         TreeMessage.Referral elsewhere = offers(zone, false);
@@ -224,15 +222,14 @@ public final class GroupFinder {
     }
 
     /**
-     * Returns whether the group takes new members. It may exceed its size by a quarter, since it takes a while to
-     * split.
+     * Returns whether the group accepts members. It may exceed its maximum by a quarter, because a split takes time.
      */
-    private boolean hasRoom() {
+    private boolean hasCapacity() {
         return local.roster().live() < settings.groupMax() + settings.groupMax() / 4;
     }
 
     /**
-     * Returns the agents that an agent of a zone should ask, the best first.
+     * Builds the referral for an agent in a zone, best contact first.
      *
      * @param self whether this agent may offer its own group
      */
@@ -244,7 +241,7 @@ public final class GroupFinder {
         }
         int near = self ? own.zone().shared(zone) : -1;
         if (tree.top() > 0 && own.numberOf(local.id()) < 0) {
-            return offers(near, near == zone.depth(), guides(own)); // the nodes know the other groups
+            return offers(near, near == zone.depth(), guides(own)); // only the nodes know other groups
         }
         List<Descriptor> others = others(tree);
         int nearest = others.stream()
@@ -253,7 +250,7 @@ public final class GroupFinder {
                 .orElse(-1);
         int shared = Math.max(near, nearest);
         others.removeIf(group -> group.zone().shared(zone) < shared);
-        return offers(shared, near >= nearest && self, drawn(others));
+        return offers(shared, near >= nearest && self, sample(others));
     }
 
     private TreeMessage.Referral offers(int shared, boolean self, List<Contact> others) {
@@ -264,7 +261,7 @@ public final class GroupFinder {
         return new TreeMessage.Referral(Math.max(0, shared), offers);
     }
 
-    /** Returns the groups and units beside this agent's own, as far as it knows them. */
+    /** Returns the known siblings of this agent's group and of its ancestors. */
     private static List<Descriptor> others(KnownTree tree) {
         List<Descriptor> others = new ArrayList<>();
         for (int level = 1; level <= tree.top(); level++) {
@@ -281,7 +278,7 @@ public final class GroupFinder {
         return others;
     }
 
-    /** Returns some nodes of a group, which know the groups beside it. */
+    /** Returns a few random nodes of a group. */
     private List<Contact> guides(Descriptor group) {
         List<Contact> guides = new ArrayList<>();
         for (int i = 0; i < GUIDES && !group.nodes().isEmpty(); i++) {
@@ -293,20 +290,18 @@ public final class GroupFinder {
         return guides;
     }
 
-    /** Returns a random node of each of some groups. */
-    private List<Contact> drawn(List<Descriptor> groups) {
-        List<Contact> drawn = new ArrayList<>();
-        for (int last = groups.size() - 1; last >= 0 && drawn.size() < OFFERED_MAX - 1; last--) {
+    /** Samples some groups, and returns a random node of each. */
+    private List<Contact> sample(List<Descriptor> groups) {
+        List<Contact> sample = new ArrayList<>();
+        for (int last = groups.size() - 1; last >= 0 && sample.size() < OFFERED_MAX - 1; last--) {
             int chosen = local.random().nextInt(last + 1);
-            drawn.add(any(groups.get(chosen)));
+            sample.add(any(groups.get(chosen)));
             groups.set(chosen, groups.get(last));
         }
-        return drawn;
+        return sample;
     }
 
-    /**
-     * Returns a random deputy, since deputies have less to do than the leader; or the leader if there is no other node.
-     */
+    /** Returns a random node other than the leader, which is busier, or the leader if it is the only node. */
     private Contact any(Descriptor group) {
         int deputies = group.nodes().size() - 1;
         return group.nodes().get(deputies == 0 ? 0 : 1 + local.random().nextInt(deputies));

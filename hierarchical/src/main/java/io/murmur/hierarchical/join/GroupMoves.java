@@ -30,16 +30,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an agent goes from one group of agents to another: because its group was ordered to join another one, because
- * another group is nearer, or because its own has no leader. An agent always says itself that it has become a member,
- * and that it has left.
+ * Moves an agent between level-0 groups: after a merge order, towards a nearer group, or out of a leaderless one. An
+ * agent always announces its own arrival and departure.
  */
 public final class GroupMoves {
-    /** Members beside the leader that are told of a departure. They tell the others. */
-    private static final int FAREWELLS = 3;
-    /** Members of its group, and nodes of other groups, that an agent remembers when it leaves. */
+    /** The number of members, besides the leader, that are notified of a departure. Gossip reaches the rest. */
+    private static final int DEPARTURE_FANOUT = 3;
+    /** The number of group members, and of other groups' nodes, that an agent samples as contacts when it leaves. */
     private static final int FORMER_MAX = 8;
-    /** Every so many times an agent without a leader asks an agent that the tree does not name. */
+    /** One in this many of an orphan's join requests goes to an agent that is not in its view of the tree. */
     private static final int OTHERS_EVERY = 4;
 
     private final AgentContext local;
@@ -47,19 +46,17 @@ public final class GroupMoves {
     private final LocalGroups groups;
     private List<Address> seeds = List.of();
     private boolean seedRequired;
-    /** The group has had no leader for long, so that the agent joins the first other group that answers. */
+    /** Whether the group has been leaderless for so long that the agent joins the first other group to respond. */
     private boolean orphaned;
-    /** Null until the agent looks for a group, or is asked for one. */
+    /** Null until the agent sends or receives a search request. */
     private @Nullable GroupFinder finder;
 
-    /** The moves of an agent that knows no seeds yet. */
     public GroupMoves(AgentContext local, HierarchySettings settings, LocalGroups groups) {
         this.local = local;
         this.settings = settings;
         this.groups = groups;
     }
 
-    /** Returns what finds a group, for this agent and for those that ask it. */
     public GroupFinder finder() {
         if (finder == null) {
             finder = new GroupFinder(local, groups, settings.formation(), this);
@@ -67,50 +64,45 @@ public final class GroupMoves {
         return finder;
     }
 
-    /** Replaces the seeds. */
     public void seeds(SeedList list) {
         seeds = List.copyOf(list.addresses());
         seedRequired = list.namesOthersThan(local.self().address());
     }
 
-    /** Returns whether the agent waits for a seed without a timeout. */
+    /** Returns whether the agent waits indefinitely for a seed. */
     boolean seedRequired() {
         return seedRequired;
     }
 
-    /** Returns the present addresses of the seeds. */
+    /** Returns the seeds' current addresses. */
     public List<Address> seeds() {
         return seeds;
     }
 
-    // --- to another group ------------------------------------------------------------------------------------------
+    // --- moving ----------------------------------------------------------------------------------------------------
 
     /**
-     * Leaves the group, and looks for another one as an agent does that has just started. It asks the contacts first,
-     * if there are any, and then agents that it knew before.
+     * Leaves the group and searches for another, like a new agent. Tries {@code contacts} first, then former contacts.
      */
     public void seek(List<Contact> contacts) {
-        List<Address> acquaintances = acquaintances();
-        farewell();
+        List<Address> former = sampleContacts();
+        announceDeparture();
         groups.leave();
         groups.tree(KnownTree.NONE);
         local.enter(Lifecycle.JOINING);
-        finder().begin(contacts, acquaintances);
+        finder().start(contacts, former);
     }
 
-    /** Takes the answer to the question for a nearer group, and goes there. */
-    public void referred(TreeMessage.Referral referral, long from) {
-        List<Contact> nearer = strays() ? finder().nearer(referral, from) : List.of();
+    /** Handles the response to a probe for a nearer group, and moves there. */
+    public void onReferral(TreeMessage.Referral referral, long from) {
+        List<Contact> nearer = isMisplaced() ? finder().nearer(referral, from) : List.of();
         if (!nearer.isEmpty()) {
             seek(nearer);
         }
     }
 
-    /**
-     * Returns whether other groups may be nearer: this agent is an ordinary member, and its group is mostly in another
-     * zone.
-     */
-    private boolean strays() {
+    /** Returns whether a nearer group may exist: this agent is a follower, and its group is mostly in another zone. */
+    private boolean isMisplaced() {
         Descriptor group = groups.tree().unit(0);
         Zone zone = local.self().zone();
         LocalGroup membership = groups.at(0);
@@ -121,7 +113,9 @@ public final class GroupMoves {
                 && group.zone().shared(zone) < zone.depth();
     }
 
-    /** Returns a random node of a random group of the unit above, or of the unit itself if its groups are not known. */
+    /**
+     * Returns a random node of a random group in the parent unit, or of the unit itself if its directory is unknown.
+     */
     private @Nullable Contact neighbour() {
         Directory directory = groups.tree().directory(1);
         Descriptor group = directory == null || directory.size() == 0
@@ -132,14 +126,14 @@ public final class GroupMoves {
                 : group.node(local.random().nextInt(group.nodes().size()));
     }
 
-    /** Returns some members of this group, and some nodes of others. */
-    private List<Address> acquaintances() {
+    /** Samples members of this group and nodes of other groups. */
+    private List<Address> sampleContacts() {
         Set<Address> known = new LinkedHashSet<>();
         for (int i = 0; i < FORMER_MAX; i++) {
-            Member mate = local.randomPeer();
+            Member peer = local.randomPeer();
             Contact neighbour = neighbour();
-            if (mate != null) {
-                known.add(mate.address());
+            if (peer != null) {
+                known.add(peer.address());
             }
             if (neighbour != null && neighbour.id() != local.id()) {
                 known.add(neighbour.address());
@@ -149,19 +143,18 @@ public final class GroupMoves {
     }
 
     /**
-     * Looks for a group, or for a nearer one, if that is due. A member without a leader asks one other agent to show
-     * its group.
+     * Continues any search, and probes for a nearer group. An orphaned member sends a join request to one other agent.
      */
     public void tick() {
         if (finder != null) {
             finder.tick();
         }
-        if (strays()) {
-            finder().look();
+        if (isMisplaced()) {
+            finder().probe();
         }
         LocalGroup membership = groups.at(0);
         orphaned =
-                membership != null && membership.isAdrift(settings.formation().orphanNanos());
+                membership != null && membership.isOrphaned(settings.formation().orphanNanos());
         Address other = orphaned ? other() : null;
         if (other != null) {
             local.send(other, new Message.Join(local.self()));
@@ -169,22 +162,22 @@ public final class GroupMoves {
     }
 
     /**
-     * Returns the address of an agent that may be in another group. Mostly that is a node that the tree names. Since
-     * that one may be overloaded, it is sometimes one that was known before, or one that has left this group.
+     * Returns an agent that may be in another group. This is usually a node from the view of the tree. That node may be
+     * overloaded, so it is sometimes a former contact or a member that has left.
      */
     private @Nullable Address other() {
-        Address stranger = stranger();
+        Address node = outsideNode();
         List<Address> others = others();
-        if (stranger != null && (others.isEmpty() || local.random().nextInt(OTHERS_EVERY) > 0)) {
-            return stranger;
+        if (node != null && (others.isEmpty() || local.random().nextInt(OTHERS_EVERY) > 0)) {
+            return node;
         }
         return others.isEmpty() ? null : others.get(local.random().nextInt(others.size()));
     }
 
-    private @Nullable Address stranger() {
+    private @Nullable Address outsideNode() {
         Contact node = neighbour();
-        Member mate = node == null ? null : local.roster().find(node.id());
-        return node == null || (mate != null && mate.status().live()) ? null : node.address();
+        Member peer = node == null ? null : local.roster().find(node.id());
+        return node == null || (peer != null && peer.status().live()) ? null : node.address();
     }
 
     private List<Address> others() {
@@ -197,14 +190,14 @@ public final class GroupMoves {
         return others;
     }
 
-    /** Joins the group of an agent that has answered, if this agent's own has no leader. Returns whether it did. */
-    public boolean adopted(DatagramReader datagram) {
-        if (!orphaned || !shows(datagram)) {
+    /** Joins the responder's group if this agent is orphaned. Returns whether it did. */
+    public boolean joinIfOrphaned(DatagramReader datagram) {
+        if (!orphaned || !listsMembers(datagram)) {
             return false;
         }
         orphaned = false;
-        finder().remember(acquaintances());
-        farewell();
+        finder().remember(sampleContacts());
+        announceDeparture();
         groups.leave();
         groups.join(datagram.group(), Configuration.NONE);
         local.state(local.state().carried(Scope.GROUP));
@@ -212,49 +205,49 @@ public final class GroupMoves {
         return true;
     }
 
-    private static boolean shows(DatagramReader datagram) {
+    private static boolean listsMembers(DatagramReader datagram) {
         return datagram.messages().stream().anyMatch(message -> message instanceof Message.Known);
     }
 
     /**
-     * Gives up a group that seems to have ended, and looks for another one. Returns whether there is anybody to ask.
+     * Abandons a group that appears to be dissolved, and searches for another. Returns whether there are any contacts.
      */
-    boolean giveUp() {
-        groups.miss(local.group());
+    boolean abandon() {
+        groups.markMissing(local.group());
         seek(List.of());
         return !finder().contacts().isEmpty();
     }
 
-    // --- out of the old one ----------------------------------------------------------------------------------------
+    // --- departure -------------------------------------------------------------------------------------------------
 
-    /** Tells the leader and some members that this agent has left. */
-    private void farewell() {
+    /** Notifies the leader and a few members that this agent has left. */
+    private void announceDeparture() {
         LocalGroup membership = groups.at(0);
         Contact leader = membership == null ? null : membership.leader();
         if (leader != null) {
-            farewell(leader.address());
+            announceDeparture(leader.address());
         }
-        for (int i = 0; i < FAREWELLS; i++) {
-            Member mate = local.randomPeer();
-            if (mate != null) {
-                farewell(mate.address());
+        for (int i = 0; i < DEPARTURE_FANOUT; i++) {
+            Member peer = local.randomPeer();
+            if (peer != null) {
+                announceDeparture(peer.address());
             }
         }
     }
 
-    private void farewell(Address to) {
+    private void announceDeparture(Address to) {
         DatagramWriter datagram = local.open(to);
         datagram.update(local.self().with(Status.LEFT), local.id());
         local.send(to, datagram);
     }
 
-    /** Answers that this agent is no member of a group. */
+    /** Responds that this agent is not a member of a group. */
     public void deny(long group, Reply reply) {
         reply.say(TreeCodec.wrap(new TreeMessage.Left(group)));
     }
 
-    /** Takes the word of a member that it has left, since its farewell was lost. Returns why it is refused, or null. */
-    public TreeEvent.@Nullable Reason left(TreeMessage.Left left, long from) {
+    /** Marks a member as left after its departure notice was lost. Returns why the message is rejected, or null. */
+    public TreeEvent.@Nullable Reason onLeft(TreeMessage.Left left, long from) {
         Member member = local.roster().find(from);
         if (left.group() != local.group()) {
             return TreeEvent.Reason.FOREIGN_GROUP;

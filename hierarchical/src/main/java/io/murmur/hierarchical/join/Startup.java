@@ -13,22 +13,21 @@ import io.murmur.protocol.random.SplitMix64;
 import io.murmur.protocol.wire.Message;
 
 /**
- * How an agent starts that was given no place in a tree. There are three ways into a first group:
- *
+ * Gets an agent that starts without an initial tree into its first group, in one of three ways.
  * <ul>
- *   <li>Resume: if the host kept a group, the agent is a member of it again at once. It waits there for a leader. If
- *       the group has ended, members that know so tell it. If it hears of no leader for long, it gives the group up.
- *   <li>Join: an agent with seeds asks them for a group, and becomes a member of the first that answers.
- *   <li>Found: an agent without seeds founds the first group at once. If all agents have seeds, one that others ask
- *       founds it after a while, unless one of its own seeds with a lower id also looks for the swarm. If two found a
- *       group all the same, their trees merge later. An agent whose configuration names no other agent, or no longer
- *       does, also founds one when its search times out.
+ * <li>Resume: an agent with a persisted group re-enters it immediately and waits for a leader. If the group was
+ *     dissolved, former members redirect the agent. If no leader appears, the agent eventually abandons the group.
+ * <li>Join: an agent with seeds requests a group from them, and joins the first that responds.
+ * <li>Found (bootstrap): an agent without seeds founds the first group immediately. If all agents have seeds, one that
+ *     receives requests founds it after a delay, unless one of its own seeds with a lower id is searching too. If two
+ *     agents still both found a group, their trees merge later. An agent whose configuration names no other agent also
+ *     founds one when its search times out.
  * </ul>
  */
 public final class Startup {
-    /** An agent looks for a group for this many times the time between reports before it founds one. */
+    /** The number of report intervals for which an agent searches before it founds a group. */
     private static final int SEARCH_REPORTS = 2;
-    /** An agent gives its old group up after this many times the time after which others may take it in. */
+    /** The number of orphan timeouts after which an agent abandons its resumed group. */
     private static final int RESUME_TIMES = 6;
 
     private final AgentContext local;
@@ -36,16 +35,16 @@ public final class Startup {
     private final LocalGroups groups;
     private final GroupMoves moves;
 
-    /** The agent is in the group that its host kept, and has not heard of a leader there. */
+    /** Whether the agent has resumed its persisted group and has not seen a leader there. */
     private boolean resumes;
-    /** The agent started without a group, or gave its old one up. */
+    /** Whether the agent started without a group, or abandoned the resumed one. */
     private boolean searches;
-    /** When the agent last heard of a swarm, or began to look for one. */
+    /** When the search started, or the last referral arrived. */
     private long sinceNanos;
-    /** When the agent last left it to a seed to found the first group. */
+    /** When the agent last deferred to a seed with a lower id. */
     private long yieldedNanos = Long.MIN_VALUE / 2;
-    /** Whether others look for the swarm through this agent. */
-    private boolean asked;
+    /** Whether other agents use this one as a seed. */
+    private boolean contacted;
 
     public Startup(AgentContext local, HierarchySettings settings, LocalGroups groups, GroupMoves moves) {
         this.local = local;
@@ -54,8 +53,8 @@ public final class Startup {
         this.moves = moves;
     }
 
-    /** Resumes the group that the host kept, or begins to look for one. */
-    public void begin() {
+    /** Resumes the persisted group, or starts searching. */
+    public void start() {
         long kept = groups.store().group();
         if (kept == 0) {
             search();
@@ -68,7 +67,7 @@ public final class Startup {
     private void search() {
         searches = true;
         sinceNanos = local.nowNanos();
-        if (local.lifecycle() == Lifecycle.READY) { // it has no seeds, so nobody could answer
+        if (local.lifecycle() == Lifecycle.READY) { // no seeds to wait for
             found();
         }
     }
@@ -78,13 +77,10 @@ public final class Startup {
         groups.join(group, Configuration.founding(Ids.of(local.id())));
     }
 
-    /**
-     * Takes the question of an agent that looks for the swarm, while this one has no group. Asks back if that one has a
-     * group.
-     */
-    public void asked(Contact by, long group, Reply reply) {
+    /** Handles a search or join request while this agent has no group. If the sender has one, requests to join it. */
+    public void onJoinRequest(Contact by, long group, Reply reply) {
         if (searches) {
-            asked = true;
+            contacted = true;
             if (moves.seeds().contains(by.address()) && Long.compareUnsigned(by.id(), local.id()) < 0) {
                 yieldedNanos = local.nowNanos();
             }
@@ -94,25 +90,25 @@ public final class Startup {
         }
     }
 
-    /** Waits anew, since somebody knows of a swarm. */
-    public void heard() {
+    /** Resets the bootstrap delay, because a swarm already exists. */
+    public void onReferral() {
         sinceNanos = local.nowNanos();
     }
 
-    /** Returns whether nobody should join this agent's group, because the group may have ended. */
-    public boolean hides() {
+    /** Returns whether to keep others from joining the resumed group, which may have been dissolved. */
+    public boolean hidesGroup() {
         return resumes && isLeaderlessFor(1);
     }
 
     /**
-     * Does what is due. Returns whether the start is over: the agent has a group, and waits for no leader of an old
-     * one.
+     * Advances the startup. Returns true when it is complete: the agent has a group, and is not waiting for a resumed
+     * group's leader.
      */
     public boolean tick() {
         if (resumes) {
             resume();
         } else if (searches && local.group() == 0) {
-            foundIfNobodyElseDoes();
+            foundIfDue();
         }
         return !resumes && local.group() != 0;
     }
@@ -120,13 +116,13 @@ public final class Startup {
     private void resume() {
         LocalGroup membership = groups.at(0);
         if (membership != null && membership.leads() && local.lifecycle() == Lifecycle.JOINING) {
-            local.enter(Lifecycle.READY); // a leader has no mates to wait for
+            local.enter(Lifecycle.READY); // a leader need not wait for peers
         }
         if (membership == null || membership.isLed()) {
             resumes = false;
         } else if (isLeaderlessFor(RESUME_TIMES)) {
             resumes = false;
-            local.enter(moves.giveUp() ? Lifecycle.JOINING : Lifecycle.READY);
+            local.enter(moves.abandon() ? Lifecycle.JOINING : Lifecycle.READY);
             search();
         }
     }
@@ -137,13 +133,13 @@ public final class Startup {
                 && membership.leaderlessNanos() > times * settings.formation().orphanNanos();
     }
 
-    private void foundIfNobodyElseDoes() {
+    private void foundIfDue() {
         long beforeNanos =
                 local.nowNanos() - SEARCH_REPORTS * settings.formation().reportNanos();
         boolean timedOut = !moves.seedRequired()
                 && local.nowNanos() - sinceNanos >= settings.formation().orphanNanos();
-        boolean looks = (asked || timedOut) && local.lifecycle() == Lifecycle.JOINING;
-        if (looks && sinceNanos <= beforeNanos && yieldedNanos <= beforeNanos) {
+        boolean eligible = (contacted || timedOut) && local.lifecycle() == Lifecycle.JOINING;
+        if (eligible && sinceNanos <= beforeNanos && yieldedNanos <= beforeNanos) {
             found();
             local.enter(Lifecycle.READY);
         }

@@ -1,22 +1,20 @@
 /**
- * How an agent comes into a group. {@link io.murmur.hierarchical.join.Startup} is about its start,
- * {@link io.murmur.hierarchical.join.GroupFinder} finds a group that is near, and
- * {@link io.murmur.hierarchical.join.GroupMoves} takes it from one group to another.
+ * Joining a group, and moving between groups. {@link io.murmur.hierarchical.join.Startup} finds or founds the first
+ * group, {@link io.murmur.hierarchical.join.GroupFinder} searches for a nearby one, and
+ * {@link io.murmur.hierarchical.join.GroupMoves} moves the agent from one to another.
  *
- * <p>An agent that starts with seeds gets a leader in these steps. They name all classes that a reader needs for it:
- *
+ * <p>An agent that starts with seeds finds its leader as follows:
  * <ol>
- *   <li>{@link io.murmur.hierarchical.agent.Hierarchy} starts without a group, so {@link
- *       io.murmur.hierarchical.join.Startup} waits for others to answer.
- *   <li>{@link io.murmur.protocol.membership.SwarmDiscovery} picks a seed, and {@link
- *       io.murmur.hierarchical.join.GroupFinder} asks it for a near group. The answer names agents to ask next.
- *   <li>The finder asks a member of the nearest group to let the agent in. The member answers with the members of that
- *       group.
- *   <li>{@link io.murmur.protocol.agent.Agent} takes this answer, and {@link io.murmur.hierarchical.group.LocalGroups}
- *       makes the agent a member. From now on {@link io.murmur.protocol.host.AgentContext} names the group in every
- *       datagram, and {@link io.murmur.protocol.membership.Membership} tells the others that the agent has joined.
- *   <li>{@link io.murmur.hierarchical.group.LocalGroup} starts the {@link io.murmur.hierarchical.election.Election} of
- *       the group as a follower. The first heartbeat names the leader.
+ * <li>{@link io.murmur.hierarchical.agent.Hierarchy} starts without a group, and {@link Startup} waits for a response.
+ * <li>{@link io.murmur.protocol.membership.SwarmDiscovery} picks a seed, and {@link GroupFinder} requests a referral
+ *     from it. The referral lists the agents to query next.
+ * <li>The finder sends a join request to a member of the nearest group, which responds with that group's members.
+ * <li>{@link io.murmur.protocol.agent.Agent} receives the response, and
+ *     {@link io.murmur.hierarchical.group.LocalGroups} enters the group. From then on
+ *     {@link io.murmur.protocol.host.AgentContext} puts the group's id in every datagram, and
+ *     {@link io.murmur.protocol.membership.Membership} gossips the arrival.
+ * <li>{@link io.murmur.hierarchical.group.LocalGroup} starts the group's
+ *     {@link io.murmur.hierarchical.election.Election} as a follower. The first heartbeat identifies the leader.
  * </ol>
  */
 @NullMarked

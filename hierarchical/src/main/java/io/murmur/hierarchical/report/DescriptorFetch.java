@@ -15,52 +15,51 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Fetches missing group descriptors. The leader sends only fingerprints. The agent asks other listed leaders for the
- * rest, and accepts what matches a fingerprint.
+ * Fetches missing group descriptors. The unit's leader sends only fingerprints. The agent requests the descriptors from
+ * other group leaders, and accepts those that match a fingerprint.
  */
 final class DescriptorFetch {
-    /** Answers that are sent in one interval. */
-    private static final int ANSWERS_MAX = 8;
-    /** The agent asks other leaders only if it knows at least this many. */
-    private static final int FELLOWS_MIN = 8;
-    /** One question of this many goes to the unit's leader all the same. */
-    private static final int LEADER_TURN = 4;
+    /** The maximum number of responses per interval. */
+    private static final int RESPONSES_MAX = 8;
+    /** The agent queries other leaders only if it knows at least this many. */
+    private static final int PEERS_MIN = 8;
+    /** One in this many requests still goes to the unit's leader. */
+    private static final int LEADER_EVERY = 4;
 
     private final AgentContext local;
     private final LocalGroups groups;
-    private final RateLimit answers;
-    /** Fingerprints that the leader listed when it was last heard, and that this agent lacked. */
+    private final RateLimit responses;
+    /** The fingerprints in the leader's last index for which this agent has no descriptor. */
     private List<Long> awaited = List.of();
 
     DescriptorFetch(AgentContext local, LocalGroups groups, HierarchySettings settings) {
         this.local = local;
         this.groups = groups;
-        this.answers = new RateLimit(local, settings.intervalNanos(), ANSWERS_MAX);
+        this.responses = new RateLimit(local, settings.intervalNanos(), RESPONSES_MAX);
     }
 
     /**
-     * Asks for descriptors.
+     * Requests descriptors.
      *
-     * @param held the listed descriptors that this agent has
+     * @param held the indexed descriptors that this agent has
      * @param lacking the fingerprints of the others
-     * @param leader reaches the unit's leader
+     * @param leader replies to the unit's leader
      */
-    void seek(TreeMessage.Index index, List<Descriptor> held, List<Long> lacking, Reply leader) {
+    void request(TreeMessage.Index index, List<Descriptor> held, List<Long> lacking, Reply leader) {
         awaited = List.copyOf(lacking);
-        Message.Extension question =
-                TreeCodec.wrap(new TreeMessage.Lookup(index.level(), index.unit(), lacking));
-        Contact fellow = held.size() < FELLOWS_MIN || local.random().nextInt(LEADER_TURN) == 0
+        Message.Extension request = TreeCodec.wrap(new TreeMessage.Lookup(index.level(), index.unit(), lacking));
+        Contact peer = held.size() < PEERS_MIN || local.random().nextInt(LEADER_EVERY) == 0
                 ? null
                 : held.get(local.random().nextInt(held.size())).node(0);
-        if (fellow == null || fellow.id() == local.id()) {
-            leader.say(question);
+        if (peer == null || peer.id() == local.id()) {
+            leader.say(request);
         } else {
-            local.send(fellow.address(), question);
+            local.send(peer.address(), request);
         }
     }
 
-    /** Sends the descriptors that are asked for, as many as one interval allows. */
-    void answer(TreeMessage.Lookup lookup, Reply reply) {
+    /** Sends the requested descriptors, up to the rate limit. */
+    void respond(TreeMessage.Lookup lookup, Reply reply) {
         Directory directory = groups.tree().directory(lookup.level());
         if (directory == null || directory.unit() != lookup.unit()) {
             return;
@@ -71,7 +70,7 @@ final class DescriptorFetch {
                 wanted.add(directory.at(i));
             }
         }
-        for (int from = 0; from < wanted.size() && answers.take(); ) {
+        for (int from = 0; from < wanted.size() && responses.tryAcquire(); ) {
             int count = TreeCodec.fitting(wanted, from);
             List<Descriptor> some = wanted.subList(from, from + count);
             reply.say(TreeCodec.wrap(new TreeMessage.Listing(lookup.level(), lookup.unit(), some)));
@@ -79,13 +78,13 @@ final class DescriptorFetch {
         }
     }
 
-    /** Returns whether the leader lists all of these descriptors. */
+    /** Returns whether every descriptor matches a missing fingerprint. */
     boolean awaits(TreeMessage.Listing listing) {
         return listing.groups().stream().allMatch(group -> awaited.contains(group.fingerprint()));
     }
 
-    /** Adds descriptors to the directory of their unit. */
-    void take(TreeMessage.Listing listing, Directory known) {
+    /** Adds descriptors to their unit's directory. */
+    void apply(TreeMessage.Listing listing, Directory known) {
         Directory directory = known;
         for (Descriptor group : listing.groups()) {
             Descriptor held = directory.find(group.group());

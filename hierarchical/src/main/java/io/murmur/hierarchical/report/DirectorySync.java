@@ -19,17 +19,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent knows of the units above it, and how it learns that. The leader of a unit keeps the unit's directory.
- * The leaders of its groups know that directory too, and so do their deputies, level by level down the tree. Each agent
- * learns from the leader that it reports to, and only what it lacks.
+ * Synchronises an agent's view of the units above it. A unit's leader maintains the unit's directory, which is
+ * replicated to the leaders of its groups and to their deputies, level by level down the tree. Each agent learns only
+ * what it lacks, from the leader that it reports to.
  */
 public final class DirectorySync {
     private final AgentContext local;
     private final LocalGroups groups;
     private final HierarchySettings settings;
-    /** Null until this agent hears what a leader lists, or is asked for descriptors. */
+    /** Null until this agent needs to request or serve descriptors. */
     private @Nullable DescriptorFetch fetch;
-    /** Null until this agent leads a group, or a member reports to it. */
+    /** Null until this agent leads a group or receives a report. */
     private @Nullable LeaderDirectory leaderDirectory;
 
     public DirectorySync(AgentContext local, LocalGroups groups, HierarchySettings settings) {
@@ -38,65 +38,62 @@ public final class DirectorySync {
         this.settings = settings;
     }
 
-    // --- what each agent is to know --------------------------------------------------------------------------------
+    // --- replication scope -----------------------------------------------------------------------------------------
 
     /**
-     * Returns the highest level whose directory a member of the group at a level is to know. The nodes of a group know
-     * all directories up to the top.
+     * Returns the highest level whose directory a member replicates. A group's nodes replicate all directories up to
+     * the top.
      */
-    int entitled(int level, long member) {
+    int replicatedLevel(int level, long member) {
         Descriptor group = groups.tree().unit(level);
-        boolean speaks = group != null && group.numberOf(member) >= 0;
-        return speaks ? groups.tree().top() : level;
+        boolean isNode = group != null && group.numberOf(member) >= 0;
+        return isNode ? groups.tree().top() : level;
     }
 
-    /** Returns 64 bits that stand for the directories that a member is to know, as this agent knows them. */
+    /** Returns this agent's digest of the directories that a member replicates. */
     long digest(int level, long member) {
-        return groups.tree().directoriesDigest(Math.max(1, level), entitled(level, member));
+        return groups.tree().directoriesDigest(Math.max(1, level), replicatedLevel(level, member));
     }
 
-    /**
-     * Returns 64 bits that stand for the groups above a level, for how far up they are led, and for whether all agents
-     * are there.
-     */
+    /** Returns a digest of the chain from a level upwards, the reach and the {@code whole} flag. */
     long chain(int level, int reach, boolean whole) {
         return SplitMix64.next(groups.tree().chainDigest(level)) + 2L * reach + (whole ? 1 : 0);
     }
 
-    /** Returns the messages that tell a member what {@link #chain} stands for, one for each level. */
+    /** Returns the messages that carry what {@link #chain} digests, one per level. */
     public List<Message.Extension> above(int from, int reach, boolean whole) {
         KnownTree tree = groups.tree();
         List<Message.Extension> above = new ArrayList<>();
         for (int level = from; level <= tree.top(); level++) {
             Descriptor unit = tree.unit(level);
             if (unit != null) {
-                TreeMessage told = new TreeMessage.Above(tree.top(), reach, whole, unit);
-                above.add(TreeCodec.wrap(told));
+                TreeMessage update = new TreeMessage.Above(tree.top(), reach, whole, unit);
+                above.add(TreeCodec.wrap(update));
             }
         }
         return above;
     }
 
-    /** Forgets the directories that this agent does not have to know. */
+    /** Drops the directories that this agent need not replicate. */
     void forget(int level) {
-        groups.tree(groups.tree().knowing(entitled(level, local.id())));
+        groups.tree(groups.tree().knowing(replicatedLevel(level, local.id())));
     }
 
-    // --- learning --------------------------------------------------------------------------------------------------
+    // --- updates ---------------------------------------------------------------------------------------------------
 
     /**
-     * Returns whether an agent may tell this one of a level: it leads one of this agent's groups up to that level.
-     * While no leader is known there, any member or node may.
+     * Returns whether the sender is authoritative for a level, and emits a rejection if not. It must lead one of this
+     * agent's groups up to that level. While no leader is known there, any member or node qualifies.
      */
-    private boolean leads(long from, int level) {
-        if (speaks(from, level)) {
+    private boolean checkAuthority(long from, int level) {
+        if (isAuthoritative(from, level)) {
             return true;
         }
         local.observe(new TreeEvent.Refused(from, TreeEvent.Reason.NOT_THE_LEADER));
         return false;
     }
 
-    private boolean speaks(long from, int level) {
+    private boolean isAuthoritative(long from, int level) {
         for (int at = 0; at <= groups.highest() && at <= level; at++) {
             LocalGroup membership = groups.at(at);
             if (membership != null && membership.election().leader() == from && from != local.id()) {
@@ -104,8 +101,8 @@ public final class DirectorySync {
             }
         }
         Descriptor unit = groups.tree().unit(level);
-        boolean mate = local.roster().find(from) != null || (unit != null && unit.numberOf(from) >= 0);
-        return mate && !knowsLeader(level);
+        boolean peer = local.roster().find(from) != null || (unit != null && unit.numberOf(from) >= 0);
+        return peer && !knowsLeader(level);
     }
 
     private boolean knowsLeader(int level) {
@@ -114,12 +111,12 @@ public final class DirectorySync {
     }
 
     /**
-     * Takes what a leader tells of a unit above. Returns false if the sender may not tell it. If the sender lost sight
-     * of the unit and this agent knows more, it answers with that.
+     * Applies a leader's update about an ancestor unit. Returns false if the sender is not authoritative. If the sender
+     * has lost contact with the unit and this agent has a newer descriptor, replies with it.
      */
     public boolean above(TreeMessage.Above above, long from, Reply reply) {
         Descriptor unit = above.unit();
-        if (!leads(from, unit.level())) {
+        if (!checkAuthority(from, unit.level())) {
             return false;
         }
         KnownTree tree = groups.tree();
@@ -136,22 +133,19 @@ public final class DirectorySync {
         }
         groups.tree(tree.top() > above.height() ? tree.upTo(above.height()) : tree);
         if (membership != null) {
-            groups.tellMembers(membership); // the unit may have new members
+            groups.updateMembers(membership); // the unit may have new members
         }
         return true;
     }
 
-    /** Answers an agent that asks for descriptors. */
-    public void lookup(TreeMessage.Lookup lookup, Reply reply) {
-        fetch().answer(lookup, reply);
+    /** Responds to a request for descriptors. */
+    public void onLookup(TreeMessage.Lookup lookup, Reply reply) {
+        fetch().respond(lookup, reply);
     }
 
-    /**
-     * Takes the list of a unit's groups. Groups that the leader does not list have ended. Descriptors that this agent
-     * lacks are asked for.
-     */
-    public void index(TreeMessage.Index index, long from, Reply reply) {
-        if (index.level() == 0 || !leads(from, index.level())) {
+    /** Applies a unit's index: drops unlisted groups, and requests missing descriptors. */
+    public void onIndex(TreeMessage.Index index, long from, Reply reply) {
+        if (index.level() == 0 || !checkAuthority(from, index.level())) {
             return;
         }
         Directory known = groups.tree().directory(index.level());
@@ -166,36 +160,36 @@ public final class DirectorySync {
             groups.tree(groups.tree().with(Directory.of(index.unit(), index.level(), kept)));
         }
         if (!missing.isEmpty()) {
-            fetch().seek(index, kept, missing, reply);
+            fetch().request(index, kept, missing, reply);
         }
     }
 
-    /** Takes the list of a unit's missing groups, so that the next leader waits for them as well. */
-    public void absent(TreeMessage.Absent absent, long from) {
-        if (absent.level() == 0 || !leads(from, absent.level())) {
+    /** Applies the list of a unit's missing groups, so that it survives a change of leader. */
+    public void onAbsent(TreeMessage.Absent absent, long from) {
+        if (absent.level() == 0 || !checkAuthority(from, absent.level())) {
             return;
         }
         Directory directory = groups.tree().directory(absent.level());
         if (directory != null && directory.unit() == absent.unit()) {
             long now = local.nowMillis();
-            List<MissingGroup> taken =
-                    absent.groups().stream().map(absence -> absence.by(now)).toList();
-            groups.tree(groups.tree().with(directory.lacking(taken)));
+            List<MissingGroup> clamped = absent.groups().stream()
+                    .map(absence -> absence.clampedTo(now))
+                    .toList();
+            groups.tree(groups.tree().with(directory.withAbsent(clamped)));
         }
     }
 
-    /** Takes descriptors: from a leader, or from anybody if the leader lists exactly these. */
-    public void listing(TreeMessage.Listing listing, long from) {
+    /** Applies descriptors that come from a leader, or that match the leader's index. */
+    public void onListing(TreeMessage.Listing listing, long from) {
         Directory directory = listing.level() == 0 ? null : groups.tree().directory(listing.level());
-        boolean apt = listing.groups().stream().allMatch(group -> group.level() == listing.level() - 1);
-        if (directory != null && directory.unit() == listing.unit() && apt) {
-            if (fetch().awaits(listing) || leads(from, listing.level())) {
-                fetch().take(listing, directory);
+        boolean levelsMatch = listing.groups().stream().allMatch(group -> group.level() == listing.level() - 1);
+        if (directory != null && directory.unit() == listing.unit() && levelsMatch) {
+            if (fetch().awaits(listing) || checkAuthority(from, listing.level())) {
+                fetch().apply(listing, directory);
             }
         }
     }
 
-    /** Returns what this agent keeps and tells as a leader. */
     public LeaderDirectory leaderDirectory() {
         if (leaderDirectory == null) {
             leaderDirectory = new LeaderDirectory(local, groups, settings, this);

@@ -23,11 +23,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader keeps for its group. It writes the group's descriptor. If it leads a unit, it keeps the unit's
- * directory by the reports of the groups. It tells each member that reports what that member lacks.
+ * A leader's side of directory synchronisation. Writes the group's descriptor, maintains a unit's directory from the
+ * reports of its groups, and responds to each report with what the member lacks.
  */
 public final class LeaderDirectory {
-    /** Members that are told in one interval what a directory lists. */
+    /** The maximum number of members that are sent indexes per interval. */
     private static final int INDEXES_MAX = 6;
 
     private final AgentContext local;
@@ -42,15 +42,15 @@ public final class LeaderDirectory {
         this.groups = groups;
         this.settings = settings;
         this.directories = directories;
-        this.chains = new RateLimit(local, settings.intervalNanos(), HierarchySettings.TOLD_MAX);
+        this.chains = new RateLimit(local, settings.intervalNanos(), HierarchySettings.UPDATES_PER_INTERVAL);
         this.indexes = new RateLimit(local, settings.intervalNanos(), INDEXES_MAX);
     }
 
-    // --- keeping ---------------------------------------------------------------------------------------------------
+    // --- maintenance -----------------------------------------------------------------------------------------------
 
     /**
-     * Writes the descriptor of the group that this agent leads, if it has changed, and lists it in the unit above if
-     * this agent leads that as well.
+     * Rewrites the descriptor of a group that this agent leads, if it has changed. For a unit, also lists the child
+     * group that this agent leads.
      */
     public void describe(LocalGroup membership) {
         List<Contact> nodes = nodes(membership);
@@ -81,7 +81,7 @@ public final class LeaderDirectory {
         }
     }
 
-    /** Returns the zone of most members. */
+    /** Returns the most common zone among the members. */
     private Zone zone(int level, @Nullable Descriptor known) {
         List<Zone> zones = new ArrayList<>();
         Directory directory = groups.tree().directory(level);
@@ -91,11 +91,11 @@ public final class LeaderDirectory {
         for (int i = 0; directory != null && i < directory.size(); i++) {
             zones.add(directory.at(i).zone());
         }
-        return prevailing(zones, known == null ? Zone.NONE : known.zone());
+        return mostFrequent(zones, known == null ? Zone.NONE : known.zone());
     }
 
-    /** Returns the most frequent zone. Among equals it is the one from before, or else the first by its label. */
-    private static Zone prevailing(List<Zone> zones, Zone before) {
+    /** Returns the most frequent zone. Ties go to the previous zone, then to the lowest label. */
+    private static Zone mostFrequent(List<Zone> zones, Zone before) {
         Map<Zone, Integer> counts = new TreeMap<>();
         zones.forEach(zone -> counts.merge(zone, 1, Integer::sum));
         Zone most = before;
@@ -108,8 +108,7 @@ public final class LeaderDirectory {
     }
 
     /**
-     * Returns the nodes of the group: the leader, then those that were nodes before, its deputies, and other members
-     * until there are enough.
+     * Chooses the group's nodes: the leader, then the previous nodes, the deputies and other members, up to the limit.
      */
     private List<Contact> nodes(LocalGroup membership) {
         int max = membership.level() == 0
@@ -139,9 +138,9 @@ public final class LeaderDirectory {
     }
 
     /**
-     * Lists a group in the directory of the unit that this agent leads.
+     * Lists a group in the directory of a unit that this agent leads.
      *
-     * @param replaced the group that this one came from, which has ended, or 0
+     * @param replaced the dissolved group that this one succeeds, or 0
      */
     void list(int level, Descriptor group, long replaced) {
         Directory directory = groups.tree().directory(level);
@@ -158,7 +157,7 @@ public final class LeaderDirectory {
         }
     }
 
-    /** Removes a group that has ended. */
+    /** Removes a dissolved group. */
     public void remove(int level, long group) {
         Directory directory = groups.tree().directory(level);
         if (directory != null) {
@@ -166,15 +165,15 @@ public final class LeaderDirectory {
         }
     }
 
-    /** Removes a group that has fallen silent, and remembers that it may come back. */
-    public void miss(int level, long group) {
+    /** Marks a group that has stopped reporting as missing. */
+    public void markMissing(int level, long group) {
         Directory directory = groups.tree().directory(level);
         if (directory != null && directory.find(group) != null) {
             groups.tree(groups.tree().with(directory.missing(new MissingGroup(group, local.nowMillis()))));
         }
     }
 
-    /** Forgets missing groups that have been silent for too long. */
+    /** Forgets groups that have been missing for too long. */
     public void forgetMissing(int level) {
         Directory directory = groups.tree().directory(level);
         long beforeMillis = local.nowMillis() - settings.formation().forgetMillis();
@@ -183,32 +182,33 @@ public final class LeaderDirectory {
             List<MissingGroup> waited = directory.absent().stream()
                     .filter(missing -> missing.sinceMillis() >= beforeMillis)
                     .toList();
-            groups.tree(groups.tree().with(directory.lacking(waited)));
+            groups.tree(groups.tree().with(directory.withAbsent(waited)));
         }
     }
 
-    // --- telling ---------------------------------------------------------------------------------------------------
+    // --- sending ---------------------------------------------------------------------------------------------------
 
     /**
-     * Answers a report with what the member lacks. The number of answers in one interval is limited; a member without
-     * an answer reports again.
+     * Responds to a report with what the member lacks. Responses are rate-limited; a member that gets none reports
+     * again.
      */
-    void answer(LocalGroup membership, TreeMessage.Report report, long member, int reach, boolean whole, Reply reply) {
+    void respond(LocalGroup membership, TreeMessage.Report report, long member, int reach, boolean whole, Reply reply) {
         if (report.chain() != directories.chain(membership.level(), reach, whole)) {
-            if (chains.take(local.limiter().regularMax() / 2 - local.limiter().sent())) {
+            if (chains.tryAcquire(
+                    local.limiter().regularMax() / 2 - local.limiter().sent())) {
                 directories.above(membership.level(), reach, whole).forEach(reply::say);
             }
         }
         if (report.directories() != directories.digest(membership.level(), member)) {
-            if (indexes.take()) {
-                tellDirectories(membership.level(), member, reply);
+            if (indexes.tryAcquire()) {
+                sendIndexes(membership.level(), member, reply);
             }
         }
     }
 
-    /** Tells a member which groups the directories list that it may know, by their fingerprints. */
-    private void tellDirectories(int from, long member, Reply reply) {
-        for (int level = Math.max(1, from); level <= directories.entitled(from, member); level++) {
+    /** Sends a member the index of each directory that it replicates. */
+    private void sendIndexes(int from, long member, Reply reply) {
+        for (int level = Math.max(1, from); level <= directories.replicatedLevel(from, member); level++) {
             Directory directory = groups.tree().directory(level);
             if (directory != null) {
                 reply.say(TreeCodec.wrap(new TreeMessage.Index(level, directory.unit(), fingerprints(directory))));

@@ -10,21 +10,21 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** The last report of each member of one group to its leader. */
+/** The latest report from each member of a group that this agent leads. */
 public final class MemberReports {
     private static final int MERGED_MAX = 32;
 
     private final List<Child> reports = new ArrayList<>();
-    /** When groups were ordered to join others. They fall silent because they end. */
+    /** When each group was ordered to merge. These groups are expected to stop reporting. */
     private final Map<Long, Long> merged = new LinkedHashMap<>(0);
 
-    /** One report. At level 0 it is that of an agent, above that of a group through its leader. */
+    /** The report of an agent at level 0, or of a child group at higher levels. */
     private static final class Child {
         final long id;
-        /** Null until the first report comes. */
+        /** Null until the first report arrives. */
         @Nullable
         Summary summary;
-        /** When the report came, or since when it is waited for. */
+        /** When the report arrived, or when the wait for it started. */
         long reportedNanos;
 
         Child(long id, long sinceNanos) {
@@ -51,14 +51,14 @@ public final class MemberReports {
         return child;
     }
 
-    /** Notes a report. */
+    /** Records a report. */
     public void report(long id, Summary summary, long nowNanos) {
         Child child = findOrAdd(id, nowNanos);
         child.summary = summary;
         child.reportedNanos = nowNanos;
     }
 
-    /** Waits for a report of each group that a directory lists. */
+    /** Starts the timeout for each listed group that is not tracked yet. */
     void expect(Directory directory, long nowNanos) {
         for (int i = 0; i < directory.size(); i++) {
             findOrAdd(directory.at(i).group(), nowNanos);
@@ -71,29 +71,27 @@ public final class MemberReports {
         return known != null && known.summary != null;
     }
 
-    /** Returns whether a member or group has reported since a moment. */
-    boolean heard(long id, long sinceNanos) {
+    /** Returns whether a member or group has reported since {@code sinceNanos}. */
+    boolean reportedSince(long id, long sinceNanos) {
         Child known = find(id);
         return known != null && known.summary != null && known.reportedNanos >= sinceNanos;
     }
 
-    /** Forgets one report. */
     void forget(long id) {
         reports.removeIf(child -> child.id == id);
     }
 
-    /** Forgets everything. */
     void clear() {
         reports.clear();
         merged.clear();
     }
 
-    /** Forgets the reports of all others. */
+    /** Retains only the reports of these members. */
     void retain(LongPredicate members) {
         reports.removeIf(child -> !members.test(child.id));
     }
 
-    /** Removes those that have not reported since a moment, and returns them. */
+    /** Removes and returns the ids that have not reported since {@code sinceNanos}. */
     List<Long> expire(long sinceNanos) {
         List<Long> silent = reports.stream()
                 .filter(child -> child.reportedNanos < sinceNanos)
@@ -103,7 +101,7 @@ public final class MemberReports {
         return silent;
     }
 
-    /** Notes that a group was ordered to join another one. */
+    /** Records that a group was ordered to merge. */
     public void merge(long group, long nowNanos) {
         forget(group);
         merged.put(group, nowNanos);
@@ -112,13 +110,13 @@ public final class MemberReports {
         }
     }
 
-    /** Returns whether a group was ordered to join another one since a moment. */
+    /** Returns whether a group was ordered to merge since {@code sinceNanos}. */
     boolean merged(long group, long sinceNanos) {
         @Nullable Long at = merged.get(group);
         return at != null && at >= sinceNanos;
     }
 
-    /** Adds the reports of some members to this agent's own summary. */
+    /** Adds the reports of the matching members to this agent's own summary. */
     Summary sum(Summary own, LongPredicate members) {
         Summary sum = own;
         for (Child child : reports) {
@@ -130,8 +128,8 @@ public final class MemberReports {
     }
 
     /**
-     * Returns how many members a group has: live agents, or the groups of a unit including those that have yet to
-     * report to it. 0 if it has not reported.
+     * Returns a group's reported size, or 0 if it has not reported. That is its live agents or, for a unit, its groups,
+     * including those that have yet to report.
      */
     public int size(Descriptor group) {
         Child child = find(group.group());

@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reports of members to their leaders. Each member reports now and then, and a leader reports to the unit above for
- * its whole group. The leader answers only if the member knows something else of the tree than the leader does.
+ * Sends and receives the periodic reports of members to their leaders. A leader reports to the parent unit on behalf of
+ * its group. A report gets a response only if the member's view of the tree differs from the leader's.
  */
 public final class Reports {
     private static final long NEVER = Long.MIN_VALUE;
@@ -27,11 +27,11 @@ public final class Reports {
     private final LocalGroups groups;
     private final DirectorySync sync;
     private final Summaries summaries;
-    /** Up to which level this agent hears of leaders; -1 if of none. */
+    /** The highest level with a reachable leader, or -1. */
     private int reach = -1;
-    /** Whether the leader of the highest unit says that no agent is out of reach. */
+    /** Whether the top leader considers every agent reachable. */
     private boolean whole;
-    /** When some agent was last out of reach. Used where this agent leads the highest unit. */
+    /** When an agent was last unreachable. Used only by the top leader. */
     private long absentNanos = NEVER;
 
     public Reports(
@@ -47,25 +47,23 @@ public final class Reports {
         this.summaries = summaries;
     }
 
-    /** Returns up to which level this agent hears of leaders, or -1 if of none. */
+    /** Returns the highest level with a reachable leader, or -1. */
     public int reach() {
         return reach;
     }
 
     /**
-     * Returns whether no agent of the swarm is out of reach. The leader of the highest unit says so, and its word comes
-     * down with the answers to reports.
+     * Returns whether every agent is reachable. The top leader decides this, and responses to reports carry it down.
      */
     public boolean isWhole() {
         return whole && reach >= groups.tree().top();
     }
 
     /**
-     * Notes that this agent leads all groups up to a level, which may be the top. The leader at the top says that all
-     * agents are there only after that has held for a while: a new leader hears of its groups one by one, and otherwise
-     * the answer would change again and again while a tree grows.
+     * Records that this agent leads every group up to a level. The top leader declares the swarm whole only after a
+     * hold-down period. Otherwise the flag would flap while the tree grows, or while a new leader learns of its groups.
      */
-    public void reaches(int level) {
+    public void leadsUpTo(int level) {
         reach = level;
         LocalGroup membership = groups.at(level);
         boolean acts = membership != null
@@ -74,10 +72,10 @@ public final class Reports {
         if (!acts || absentNanos == NEVER || summaries.of(level).absent()) {
             absentNanos = local.nowNanos();
         }
-        whole = local.nowNanos() - absentNanos >= summaries.doubtNanos();
+        whole = local.nowNanos() - absentNanos >= summaries.holdDownNanos();
     }
 
-    // --- telling ---------------------------------------------------------------------------------------------------
+    // --- sending ---------------------------------------------------------------------------------------------------
 
     /** Reports to the leader of a group. */
     public void report(LocalGroup membership) {
@@ -88,7 +86,7 @@ public final class Reports {
             return;
         }
         absentNanos = local.nowNanos();
-        reach = heard(membership, Math.max(reach, membership.level()));
+        reach = cappedReach(membership, Math.max(reach, membership.level()));
         Summary summary = membership.level() == 0 ? summaries.own() : summaries.of(membership.level() - 1);
         sync.forget(membership.level());
         TreeMessage report = new TreeMessage.Report(
@@ -102,24 +100,23 @@ public final class Reports {
         local.send(leader.address(), TreeCodec.wrap(report));
     }
 
-    /** Returns the group that was split to become the one that this agent leads below a level, or 0. */
+    /** Returns the predecessor of the group that this agent leads below a level, or 0. */
     private long replaced(int level) {
         LocalGroup led = groups.at(level - 1);
         return led == null ? 0 : led.replaced();
     }
 
     /**
-     * Returns the reach as far as this agent may pass it on. It ends below a group without a leader: members that only
-     * quote each other would go on for ever.
+     * Caps the reach below a leaderless group. Otherwise members could repeat a stale reach to each other indefinitely.
      */
-    private static int heard(LocalGroup membership, int reach) {
+    private static int cappedReach(LocalGroup membership, int reach) {
         return membership.isLed() ? reach : Math.min(reach, membership.level() - 1);
     }
 
     /**
-     * Returns the agent to report to. That is the leader, if this agent has heard from it lately. A member with a vote
-     * first waits for the election. Others ask a node or a member of the group, since the group may have elected a
-     * leader without them, or may have ended.
+     * Returns the agent to report to, normally a recently seen leader. Without one, a voter first waits for the
+     * election. Other members try a node or a peer, because the group may have elected a leader without them, or been
+     * dissolved.
      */
     private @Nullable Contact leader(LocalGroup membership) {
         Contact leader = membership.leader();
@@ -128,15 +125,15 @@ public final class Reports {
             return leader;
         }
         Contact named = named(membership.level(), late);
-        Member mate = named == null && membership.level() == 0 ? local.randomPeer() : null;
-        Contact chosen = mate == null ? named : new Contact(mate.id(), mate.address());
+        Member peer = named == null && membership.level() == 0 ? local.randomPeer() : null;
+        Contact chosen = peer == null ? named : new Contact(peer.id(), peer.address());
         return chosen == null || chosen.id() == local.id() ? null : chosen;
     }
 
     /**
-     * Returns a node of a group's descriptor. It is the first one, the leader, if some answer since the last report
-     * said that the group is led. Otherwise the descriptor may be old: then it is the first or a random one with equal
-     * chance, and after a while always a random one.
+     * Picks a node from a group's descriptor. Picks the leader if a response since the last report confirmed that the
+     * group has one. Otherwise the descriptor may be stale: picks the leader or a random node with equal probability,
+     * and always a random node once {@code late}.
      */
     private @Nullable Contact named(int level, boolean late) {
         Descriptor group = groups.tree().unit(level);
@@ -145,33 +142,33 @@ public final class Reports {
         return nodes.isEmpty() ? null : nodes.get(first ? 0 : local.random().nextInt(nodes.size()));
     }
 
-    // --- being told ------------------------------------------------------------------------------------------------
+    // --- receiving -------------------------------------------------------------------------------------------------
 
     /**
-     * Takes the report of a member, and answers it. Returns why it is refused, or null.
+     * Handles a member's report and responds to it. Returns why it is rejected, or null.
      *
-     * @param membership this agent's part in the group that the report names, or null if it has none
+     * @param membership this agent's membership of the report's group, or null if it has none
      */
     public TreeEvent.@Nullable Reason receive(
             @Nullable LocalGroup membership, TreeMessage.Report report, long from, Reply reply) {
-        TreeEvent.Reason flaw = flaw(membership, report, from);
-        if (membership == null || flaw != null) {
-            return flaw;
+        TreeEvent.Reason rejection = validate(membership, report, from);
+        if (membership == null || rejection != null) {
+            return rejection;
         }
         if (membership.leads()) {
             Descriptor self = report.self();
             long child = self == null ? from : self.group();
-            Summary taken = groups.shared(report.summary().by(local.nowMillis()));
-            summaries.reports(membership.level()).report(child, taken, local.nowNanos());
+            Summary clamped = groups.shared(report.summary().clampedTo(local.nowMillis()));
+            summaries.reports(membership.level()).report(child, clamped, local.nowNanos());
             if (self != null) {
                 sync.leaderDirectory().list(membership.level(), self, report.replaced());
             }
         }
-        sync.leaderDirectory().answer(membership, report, from, heard(membership, reach), whole, reply);
+        sync.leaderDirectory().respond(membership, report, from, cappedReach(membership, reach), whole, reply);
         return null;
     }
 
-    private TreeEvent.@Nullable Reason flaw(@Nullable LocalGroup membership, TreeMessage.Report report, long from) {
+    private TreeEvent.@Nullable Reason validate(@Nullable LocalGroup membership, TreeMessage.Report report, long from) {
         if (membership == null || membership.level() != report.level()) {
             return TreeEvent.Reason.FOREIGN_GROUP;
         }
@@ -188,8 +185,8 @@ public final class Reports {
         return (membership.level() == 0 ? alone : together) ? null : TreeEvent.Reason.DOES_NOT_ADD_UP;
     }
 
-    /** Takes what a leader tells of the units above. */
-    public void above(TreeMessage.Above above, long from, Reply reply) {
+    /** Applies a leader's update about the units above. */
+    public void onAbove(TreeMessage.Above above, long from, Reply reply) {
         if (sync.above(above, from, reply)) {
             reach = above.reach();
             whole = above.whole();

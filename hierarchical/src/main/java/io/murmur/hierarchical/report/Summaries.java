@@ -14,22 +14,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up what members report: how many agents are below each group that this agent leads, and how many hold the same
- * state. Only the roster and the directory decide which members count. A dead member's last report does not count, and
- * a silent one's makes the sum older.
+ * Aggregates members' reports: how many agents are below each group that this agent leads, and how many have the same
+ * state. The roster and the directory decide which members count. A dead member's report is excluded, and a silent
+ * member's report makes the aggregate older.
  */
 public final class Summaries {
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    /** A vanished group counts as missing for this many times the time after which it vanished. */
+    /** A lost group counts as missing for this multiple of the {@code vanished} timeout. */
     private static final int MISSED_TIMES = 6;
 
-    /** A group has reported lately if its last report is not older than this many reports: one may get lost. */
+    /** A group is responsive if it reported within this many intervals, which tolerates one lost report. */
     private static final int LATE_REPORTS = 2;
 
     private final AgentContext local;
     private final LocalGroups groups;
     private final HierarchySettings settings;
-    /** What members reported, by the level of the group that this agent leads. */
+    /** The reports for each level that this agent leads. */
     private List<MemberReports> byLevel = List.of();
 
     public Summaries(AgentContext local, LocalGroups groups, HierarchySettings settings) {
@@ -38,7 +38,7 @@ public final class Summaries {
         this.settings = settings;
     }
 
-    /** Returns the reports to the leader of the group at a level. */
+    /** Returns the reports received at a level. */
     public MemberReports reports(int level) {
         if (byLevel.isEmpty()) {
             byLevel = new ArrayList<>(1);
@@ -52,10 +52,10 @@ public final class Summaries {
     /** Returns the summary of this agent alone. */
     Summary own() {
         long root = local.root(Scope.SWARM).prefix();
-        long most = settings.spread().datagramsMax();
+        long max = settings.spread().datagramsMax();
         int load = (int) Math.min(
-                Summary.LOAD_MAX, (long) Summary.LOAD_MAX * local.limiter().sentBefore() / most);
-        return new Summary(1, 0, 0, root, 1, load, local.nowMillis(), groups.misses());
+                Summary.LOAD_MAX, (long) Summary.LOAD_MAX * local.limiter().sentBefore() / max);
+        return new Summary(1, 0, 0, root, 1, load, local.nowMillis(), groups.hasMissing());
     }
 
     /** Returns the summary of all agents below the group that this agent leads at a level. */
@@ -64,12 +64,12 @@ public final class Summaries {
     }
 
     /**
-     * Returns the summary of the group of agents. The roster has the live members; a member that has not reported holds
-     * nothing as far as is known.
+     * Summarises the level-0 group. The live count comes from the roster; a member that has not reported does not count
+     * as a holder.
      */
     private Summary group() {
         Summary own = own();
-        Summary reported = reports(0).sum(own, id -> id != local.id() && lives(id));
+        Summary reported = reports(0).sum(own, id -> id != local.id() && isLive(id));
         int live = local.roster().live();
         return new Summary(
                 live,
@@ -83,8 +83,8 @@ public final class Summaries {
     }
 
     /**
-     * Returns the summary of a unit. Groups without a report count as missing. So do members that the election counts:
-     * a new leader has yet to hear of some of its groups.
+     * Summarises a unit. Listed groups without a report count as missing. So do surplus voters in the configuration,
+     * because a new leader has yet to learn of some groups.
      */
     private Summary unit(int level) {
         Directory directory = groups.tree().directory(level);
@@ -103,31 +103,31 @@ public final class Summaries {
                 ? 0
                 : membership.election().configuration().members().size();
         return reports.sum(of(level - 1), group -> group != own && directory != null && directory.find(group) != null)
-                .lacking(Math.max(0, Math.max(listed, voters) - known) + vanished(directory))
+                .plusMissing(Math.max(0, Math.max(listed, voters) - known) + vanished(directory))
                 .absentWith(directory != null && !directory.absent().isEmpty());
     }
 
-    /** Returns whether a group of a unit has reported lately. */
-    public boolean hears(int level, long group) {
+    /** Returns whether a group of a unit has reported recently. */
+    public boolean isReporting(int level, long group) {
         return reports(level)
-                .heard(
+                .reportedSince(
                         group,
                         local.nowNanos() - LATE_REPORTS * settings.formation().reportNanos());
     }
 
-    /** Returns how many groups of a unit report to this agent, its own included. */
-    public int heard(int level) {
+    /** Counts the groups of a unit that have reported recently, including this agent's own. */
+    public int countReporting(int level) {
         Directory directory = groups.tree().directory(level);
         int heard = 1;
         for (int i = 0; directory != null && i < directory.size(); i++) {
-            heard += hears(level, directory.at(i).group()) ? 1 : 0;
+            heard += isReporting(level, directory.at(i).group()) ? 1 : 0;
         }
         return heard;
     }
 
-    /** Returns how many groups vanished so short ago that they count as missing. */
+    /** Counts the groups that were lost recently enough to count as missing. */
     private int vanished(@Nullable Directory directory) {
-        long sinceMillis = local.nowMillis() - doubtNanos() / NANOS_PER_MILLI;
+        long sinceMillis = local.nowMillis() - holdDownNanos() / NANOS_PER_MILLI;
         return directory == null
                 ? 0
                 : (int) directory.absent().stream()
@@ -135,17 +135,17 @@ public final class Summaries {
                         .count();
     }
 
-    /** Returns for how long a leader doubts a change that it only sees because some member is silent. */
-    long doubtNanos() {
+    /** Returns the hold-down period for conclusions that a leader draws from a member's silence. */
+    long holdDownNanos() {
         return MISSED_TIMES * settings.formation().vanishedNanos();
     }
 
-    private boolean lives(long id) {
+    private boolean isLive(long id) {
         Member member = local.roster().find(id);
         return member != null && member.status().live();
     }
 
-    /** Returns the groups of a unit that have been silent for long, and stops waiting for them. */
+    /** Removes and returns the groups of a unit whose reports have timed out. */
     public List<Long> expire(int level) {
         Directory directory = groups.tree().directory(level);
         Descriptor below = groups.tree().unit(level - 1);
@@ -160,19 +160,19 @@ public final class Summaries {
         return reports.expire(now - settings.formation().vanishedNanos());
     }
 
-    /** Returns whether a silent group was ordered to join another one a short time ago. Then it has done so. */
+    /** Returns whether a group was recently ordered to merge, which explains its silence. */
     public boolean merged(int level, long group) {
-        return reports(level).merged(group, local.nowNanos() - doubtNanos());
+        return reports(level).merged(group, local.nowNanos() - holdDownNanos());
     }
 
-    /** Forgets the reports of groups that this agent does not lead, and of members that are gone. */
+    /** Drops the reports for groups that this agent does not lead, and from members that are not live. */
     public void tick() {
         for (int level = 0; level < byLevel.size(); level++) {
             LocalGroup membership = groups.at(level);
             if (membership == null || !membership.leads()) {
                 byLevel.get(level).clear();
             } else if (level == 0) {
-                byLevel.get(0).retain(this::lives);
+                byLevel.get(0).retain(this::isLive);
             }
         }
     }

@@ -23,20 +23,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the agents of the swarm. Reports carry sums up the tree (Tiny Aggregation, Madden et al. 2002), so leaders
- * have them at hand. A question costs two datagrams, however large the swarm is: to the leader of the highest unit, and
- * back. An agent that is asked and does not lead that unit names the leader. If no node of the unit answers, the agent
- * asks the leaders below it, down to that of its own group.
+ * Counts the agents in the swarm. Reports aggregate totals up the tree (TAG, Madden et al. 2002), so a count costs two
+ * datagrams at any swarm size: a request to the top leader and its response. Any other recipient redirects to its
+ * leader. If the top unit does not respond, the requester falls back to lower leaders, down to its own group's.
  */
 public final class SwarmCount {
-    /** Questions that one agent may have open at a time. */
+    /** The maximum number of pending requests. */
     static final int OPEN_MAX = 16;
-    /** Attempts at the highest unit before lower ones are asked. Every other attempt goes to its leader. */
+    /** The attempts at the top unit before falling back. Every other attempt goes to its leader. */
     private static final int ATTEMPTS = 3;
-    /** Agents that one question is sent to at most. */
-    private static final int ASKED_MAX = 16;
-    /** Questions that are answered in one interval. An agent without an answer asks again. */
-    private static final int ANSWERS_MAX = 8;
+    /** The maximum number of agents to which redirects can lead one request. */
+    private static final int QUERIED_MAX = 16;
+    /** The maximum number of requests served per interval. Requesters retry. */
+    private static final int RESPONSES_MAX = 8;
 
     private static final long NUMBER_MASK = 0xFFFF_FFFFL;
 
@@ -44,36 +43,35 @@ public final class SwarmCount {
     private final HierarchySettings settings;
     private final LocalGroups groups;
     private final Summaries summaries;
-    private Map<Integer, Question> open = Collections.emptyMap();
-    private final RateLimit answers;
+    private Map<Integer, PendingCount> open = Collections.emptyMap();
+    private final RateLimit responses;
 
-    /** A question that waits for its answer. */
-    private static final class Question {
-        private final List<Long> asked = new ArrayList<>(ATTEMPTS);
+    /** A count in progress. */
+    private static final class PendingCount {
+        private final List<Long> queried = new ArrayList<>(ATTEMPTS);
         private int attempts;
         private @Nullable Census best;
 
-        void keep(Census census) {
+        void retainBest(Census census) {
             best = best == null || census.beats(best) ? census : best;
         }
     }
 
-    /** The questions of one agent. */
     public SwarmCount(AgentContext local, HierarchySettings settings, LocalGroups groups, Summaries summaries) {
         this.local = local;
         this.settings = settings;
         this.groups = groups;
         this.summaries = summaries;
-        this.answers = new RateLimit(local, settings.intervalNanos(), ANSWERS_MAX);
+        this.responses = new RateLimit(local, settings.intervalNanos(), RESPONSES_MAX);
     }
 
-    // --- asking ----------------------------------------------------------------------------------------------------
+    // --- requests --------------------------------------------------------------------------------------------------
 
     /**
-     * Asks how many agents there are. The answer is observed under the number that is returned, as {@link
-     * TreeEvent.Counted} or {@link TreeEvent.Uncounted}. Returns 0 and asks nobody if too many questions are open.
+     * Starts a count and returns its request number, or 0 if too many are pending. The result is emitted under that
+     * number as {@link TreeEvent.Counted} or {@link TreeEvent.Uncounted}.
      */
-    public int ask() {
+    public int start() {
         if (open.size() >= OPEN_MAX) {
             return 0;
         }
@@ -84,7 +82,7 @@ public final class SwarmCount {
         do {
             number = (int) (local.random().nextLong() >>> Integer.SIZE);
         } while (number == 0 || open.containsKey(number));
-        open.put(number, new Question());
+        open.put(number, new PendingCount());
         plan(number, 0);
         return number;
     }
@@ -93,36 +91,36 @@ public final class SwarmCount {
         local.schedule(delayNanos, Timer.token(TimerKinds.COUNT, number & NUMBER_MASK));
     }
 
-    /** Asks one more agent, or closes the question with what is known. */
+    /** Tries the next agent, or completes the request with the best result so far. */
     public void fire(long turn) {
         int number = (int) turn;
-        Question question = open.get(number);
-        if (question == null) {
-            return; // answered
+        PendingCount pending = open.get(number);
+        if (pending == null) {
+            return; // already completed
         }
         Census own = own();
-        if (own != null && take(number, question, own)) {
+        if (own != null && accept(number, pending, own)) {
             return;
         }
         int top = groups.tree().top();
-        int level = Math.min(top, top + ATTEMPTS - 1 - question.attempts);
-        if (level < 0 || (question.best != null && question.best.reach() > level)) {
-            close(number, question.best);
+        int level = Math.min(top, top + ATTEMPTS - 1 - pending.attempts);
+        if (level < 0 || (pending.best != null && pending.best.reach() > level)) {
+            close(number, pending.best);
             return;
         }
-        Contact node = node(level, question.attempts++ % 2 == 0 || level < top);
+        Contact node = node(level, pending.attempts++ % 2 == 0 || level < top);
         if (node != null) {
-            ask(number, question, node);
+            send(number, pending, node);
         }
         plan(number, settings.formation().reportNanos() / 2);
     }
 
-    private void ask(int number, Question question, Contact node) {
-        question.asked.add(node.id());
-        local.send(node.address(), TreeCodec.wrap(new TreeMessage.Count(number)));
+    private void send(int number, PendingCount pending, Contact node) {
+        pending.queried.add(node.id());
+        local.send(node.address(), TreeCodec.wrap(new TreeMessage.CountRequest(number)));
     }
 
-    /** Returns the agent to ask at a level: the unit's leader, or any of its nodes. Null if there is no other agent. */
+    /** Returns the unit's leader or a random node at a level, or null if there is no other agent. */
     private @Nullable Contact node(int level, boolean leader) {
         LocalGroup membership = groups.at(level);
         Contact known = membership == null || !leader ? null : membership.leader();
@@ -139,9 +137,9 @@ public final class SwarmCount {
         return others.get(leader ? 0 : local.random().nextInt(others.size()));
     }
 
-    /** Takes a census. Returns whether it covers the whole swarm and so ends the question. */
-    private boolean take(int number, Question question, Census census) {
-        question.keep(census);
+    /** Records a result, and completes the request if it covers the entire swarm. Returns whether it did. */
+    private boolean accept(int number, PendingCount pending, Census census) {
+        pending.retainBest(census);
         if (!census.partial()) {
             close(number, census);
         }
@@ -153,42 +151,42 @@ public final class SwarmCount {
         local.observe(census == null ? new TreeEvent.Uncounted(number) : new TreeEvent.Counted(number, census));
     }
 
-    /** Takes an answer. */
+    /** Handles a response. */
     public void receive(TreeMessage.Counted counted, long from) {
-        Question question = open.get(counted.number());
+        PendingCount pending = open.get(counted.number());
         Summary summary = counted.summary();
-        boolean addsUp = counted.reach() <= counted.height() && summary.groups() >= 1 && summary.live() >= 1;
-        if (question == null || !question.asked.contains(from)) {
+        boolean consistent = counted.reach() <= counted.height() && summary.groups() >= 1 && summary.live() >= 1;
+        if (pending == null || !pending.queried.contains(from)) {
             local.observe(new TreeEvent.Refused(from, TreeEvent.Reason.UNASKED));
-        } else if (!addsUp) {
+        } else if (!consistent) {
             local.observe(new TreeEvent.Refused(from, TreeEvent.Reason.DOES_NOT_ADD_UP));
         } else {
             int height = Math.max(counted.height(), groups.tree().top());
-            Summary taken = summary.by(local.nowMillis());
-            take(counted.number(), question, new Census(height, counted.reach(), taken));
+            Summary clamped = summary.clampedTo(local.nowMillis());
+            accept(counted.number(), pending, new Census(height, counted.reach(), clamped));
         }
     }
 
-    /** Asks the leader that an answer names. */
-    public void receive(TreeMessage.Pointer pointer, long from) {
-        Question question = open.get(pointer.number());
-        if (question == null || !question.asked.contains(from)) {
+    /** Follows a redirect. */
+    public void receive(TreeMessage.Pointer redirect, long from) {
+        PendingCount pending = open.get(redirect.number());
+        if (pending == null || !pending.queried.contains(from)) {
             local.observe(new TreeEvent.Refused(from, TreeEvent.Reason.UNASKED));
-        } else if (pointer.leader().id() != local.id()
-                && !question.asked.contains(pointer.leader().id())
-                && question.asked.size() < ASKED_MAX) {
-            ask(pointer.number(), question, pointer.leader());
+        } else if (redirect.leader().id() != local.id()
+                && !pending.queried.contains(redirect.leader().id())
+                && pending.queried.size() < QUERIED_MAX) {
+            send(redirect.number(), pending, redirect.leader());
         }
     }
 
-    // --- answering -------------------------------------------------------------------------------------------------
+    // --- responses -------------------------------------------------------------------------------------------------
 
     /**
-     * Answers a count request. An acting leader sends its totals; an agent that follows a leader in its highest group
-     * also names that leader.
+     * Responds to a count request. A leader with a lease sends its totals. An agent that is a follower in its highest
+     * group also redirects to that group's leader.
      */
-    public void answer(TreeMessage.Count count, Reply reply) {
-        if (!answers.take()) {
+    public void respond(TreeMessage.CountRequest count, Reply reply) {
+        if (!responses.tryAcquire()) {
             return;
         }
         Census own = own();
@@ -198,12 +196,12 @@ public final class SwarmCount {
             reply.say(TreeCodec.wrap(new TreeMessage.Pointer(count.number(), leader)));
         }
         if (own != null) {
-            TreeMessage answer = new TreeMessage.Counted(count.number(), own.height(), own.reach(), own.summary());
-            reply.say(TreeCodec.wrap(answer));
+            TreeMessage response = new TreeMessage.Counted(count.number(), own.height(), own.reach(), own.summary());
+            reply.say(TreeCodec.wrap(response));
         }
     }
 
-    /** Returns the census of the highest group that this agent may act as leader of, or null if there is none. */
+    /** Returns the census of the highest group in which this agent holds the leader lease, or null. */
     private @Nullable Census own() {
         int level = 0;
         for (LocalGroup membership = groups.at(0);

@@ -1,8 +1,8 @@
 /**
- * What members tell their leaders, and what they are told in return. {@link io.murmur.hierarchical.report.Reports}
- * sends and takes reports, {@link io.murmur.hierarchical.report.Summaries} adds them up, and
- * {@link io.murmur.hierarchical.report.DirectorySync} keeps what an agent knows of the units above it.
- * {@link io.murmur.hierarchical.report.SwarmCount} asks the top of the tree how many agents there are.
+ * Reports to leaders, directory synchronisation and aggregation. {@link io.murmur.hierarchical.report.Reports} sends
+ * and receives reports, {@link io.murmur.hierarchical.report.Summaries} aggregates them, and
+ * {@link io.murmur.hierarchical.report.DirectorySync} keeps an agent's view of the units above it current.
+ * {@link io.murmur.hierarchical.report.SwarmCount} queries the top of the tree for the swarm's size.
  */
 @NullMarked
 package io.murmur.hierarchical.report;

@@ -9,7 +9,7 @@ import io.murmur.hierarchical.tree.Side;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
-import io.murmur.hierarchical.wire.TreeMessage.Founding.Half;
+import io.murmur.hierarchical.wire.TreeMessage.Split.Half;
 import io.murmur.protocol.random.SplitMix64;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -20,58 +20,58 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The plan by which a leader splits its group in two: the halves, and the way in which each member is told. Neighbours
- * in the network stay together.
+ * A leader's plan for splitting its group: the two halves, and how the order reaches each member. Network neighbours
+ * stay together.
  */
 final class GroupSplit {
     private final LocalGroups groups;
     private final LocalGroup membership;
-    private final List<Contact> below;
-    private final List<Contact> beyond;
+    private final List<Contact> lowerMembers;
+    private final List<Contact> upperMembers;
     private final Descriptor above;
-    private final TreeMessage.Founding lower;
-    private final TreeMessage.Founding upper;
+    private final TreeMessage.Split lower;
+    private final TreeMessage.Split upper;
 
     /**
      * Plans the split of a group that this agent leads.
      *
-     * @param sorted its members in the order of their locations
+     * @param sorted its members, ordered by location
      */
     GroupSplit(LocalGroups groups, LocalGroup membership, List<Neighbour> sorted) {
         this.groups = groups;
         this.membership = membership;
         int border = MembersByLocation.border(sorted);
         List<Contact> members = sorted.stream().map(Neighbour::contact).toList();
-        this.below = members.subList(0, border);
-        this.beyond = members.subList(border, members.size());
+        this.lowerMembers = members.subList(0, border);
+        this.upperMembers = members.subList(border, members.size());
         this.above = aboveBoth();
         Side side = new Side(sorted.get(border).location(), false);
-        Half first = half(side, below);
-        Half second = half(side.opposite(), beyond);
-        this.lower = founding(side, first, below, second);
-        this.upper = founding(side.opposite(), second, beyond, first);
+        Half first = half(side, lowerMembers);
+        Half second = half(side.opposite(), upperMembers);
+        this.lower = order(side, first, lowerMembers, second);
+        this.upper = order(side.opposite(), second, upperMembers, first);
     }
 
     // --- the halves ------------------------------------------------------------------------------------------------
 
-    /** Returns the order for the members on the lower side. */
-    TreeMessage.Founding lower() {
+    /** Returns the order for the lower half. */
+    TreeMessage.Split lower() {
         return lower;
     }
 
-    /** Returns the order for the members on the upper side. */
-    TreeMessage.Founding upper() {
+    /** Returns the order for the upper half. */
+    TreeMessage.Split upper() {
         return upper;
     }
 
-    /** Returns the unit of both halves: that of the group, or a new one if there was none. */
+    /** Returns the parent unit of both halves, which is new if the group had none. */
     Descriptor above() {
         return above;
     }
 
-    /** Returns how many members the group had. */
+    /** Returns the size of the group before the split. */
     int size() {
-        return below.size() + beyond.size();
+        return lowerMembers.size() + upperMembers.size();
     }
 
     private Descriptor aboveBoth() {
@@ -89,20 +89,21 @@ final class GroupSplit {
         long turn = 2 * membership.election().term() + (side.upper() ? 1 : 0);
         Contact first = first(members);
         List<Contact> nodes = Stream.concat(
-                        Stream.of(first), members.stream().filter(member -> member.id() != first.id() && knows(member)))
+                        Stream.of(first),
+                        members.stream().filter(member -> member.id() != first.id() && knowsPeers(member)))
                 .limit(Descriptor.BRIEF_NODES)
                 .toList();
         return new Half(SplitMix64.next(membership.group() + SplitMix64.next(turn)) | 1, nodes);
     }
 
-    private TreeMessage.Founding founding(Side side, Half half, List<Contact> members, Half other) {
+    private TreeMessage.Split order(Side side, Half half, List<Contact> members, Half other) {
         Ids founders = Ids.of(LongStream.concat(
                         LongStream.of(half.first().id()), members.stream().mapToLong(Contact::id))
                 .distinct()
                 .limit(TreeMessage.FOUNDERS_MAX)
                 .sorted()
                 .toArray());
-        return new TreeMessage.Founding(
+        return new TreeMessage.Split(
                 membership.level(),
                 membership.group(),
                 membership.election().term(),
@@ -114,10 +115,7 @@ final class GroupSplit {
                 List.of());
     }
 
-    /**
-     * Returns the first leader of a half. This agent leads its own half on. The other half gets the first deputy that
-     * is in it, or else any member.
-     */
+    /** Chooses a half's initial leader: this agent, else the first deputy in that half, else its first member. */
     private Contact first(List<Contact> members) {
         LongStream named = LongStream.concat(
                 LongStream.of(groups.self().id()),
@@ -128,61 +126,60 @@ final class GroupSplit {
                 .orElseGet(members::getFirst);
     }
 
-    /**
-     * Returns whether a member knows the others. In a unit, a member without a vote knows hardly anybody but the
-     * leader.
-     */
-    private boolean knows(Contact member) {
+    /** Returns whether a member knows its peers. A non-voter in a unit may know only the leader. */
+    private boolean knowsPeers(Contact member) {
         return membership.level() == 0 || membership.election().configuration().contains(member.id());
     }
 
-    // --- the way to each member ------------------------------------------------------------------------------------
+    // --- delivery --------------------------------------------------------------------------------------------------
 
     /**
-     * Queues the orders. The first leaders of the halves come first. Other members get the order from each other, and
-     * each of them relays it to at most {@code relaysMax}. The first leader and the nodes of a half of a unit also get
-     * the addresses of all its members, since they may have to ask them for votes.
+     * Queues the orders, starting with the initial leaders. The other members relay the order to each other, each to at
+     * most {@code relaysMax}. When a unit splits, each half's nodes also get its members' addresses, which they need to
+     * request votes.
      */
-    void tell(OrderQueue queue, int relaysMax) {
-        instruct(queue, lower, below);
-        instruct(queue, upper, beyond);
-        spread(queue, lower, below, relaysMax);
-        spread(queue, upper, beyond, relaysMax);
-        acquaint(queue, lower, below);
-        acquaint(queue, upper, beyond);
+    void enqueue(OrderQueue queue, int relaysMax) {
+        notifyLeader(queue, lower, lowerMembers);
+        notifyLeader(queue, upper, upperMembers);
+        notifyMembers(queue, lower, lowerMembers, relaysMax);
+        notifyMembers(queue, upper, upperMembers, relaysMax);
+        notifyNodes(queue, lower, lowerMembers);
+        notifyNodes(queue, upper, upperMembers);
     }
 
-    /** Tells the first leader of a half. */
-    private static void instruct(OrderQueue queue, TreeMessage.Founding order, List<Contact> members) {
+    /** Queues the order for a half's initial leader. */
+    private static void notifyLeader(OrderQueue queue, TreeMessage.Split order, List<Contact> members) {
         queue.add(order.half().first(), order);
-        call(queue, order, members, order.half().first());
+        queueAddresses(queue, order, members, order.half().first());
     }
 
-    /** Tells the other nodes of a half where its members are. */
-    private static void acquaint(OrderQueue queue, TreeMessage.Founding order, List<Contact> members) {
-        order.half().nodes().stream().skip(1).forEach(node -> call(queue, order, members, node));
+    /** Queues the member addresses for a half's other nodes. */
+    private static void notifyNodes(OrderQueue queue, TreeMessage.Split order, List<Contact> members) {
+        order.half().nodes().stream().skip(1).forEach(node -> queueAddresses(queue, order, members, node));
     }
 
-    /** Tells one node of a half of a unit where all its members are. */
-    private static void call(OrderQueue queue, TreeMessage.Founding order, List<Contact> members, Contact node) {
-        for (int from = 0; order.level() > 0 && from < members.size(); from += TreeMessage.ROLL_MAX) {
-            int to = Math.min(members.size(), from + TreeMessage.ROLL_MAX);
-            queue.add(node, new TreeMessage.Roll(order.half().group(), members.subList(from, to)));
+    /** Queues the addresses of a half's members for one node. Applies only to units. */
+    private static void queueAddresses(OrderQueue queue, TreeMessage.Split order, List<Contact> members, Contact node) {
+        for (int from = 0; order.level() > 0 && from < members.size(); from += TreeMessage.ADDRESS_LIST_MAX) {
+            int to = Math.min(members.size(), from + TreeMessage.ADDRESS_LIST_MAX);
+            queue.add(node, new TreeMessage.AddressList(order.half().group(), members.subList(from, to)));
         }
     }
 
-    /** Tells the others. A member that knows nobody takes the order only from the leader. */
-    private void spread(OrderQueue queue, TreeMessage.Founding order, List<Contact> members, int relaysMax) {
+    /**
+     * Queues the order for the remaining members. Those that do not know their peers accept it only from the leader.
+     */
+    private void notifyMembers(OrderQueue queue, TreeMessage.Split order, List<Contact> members, int relaysMax) {
         Map<Boolean, List<Contact>> others = members.stream()
                 .filter(member -> member.id() != groups.self().id())
                 .filter(member -> member.id() != order.half().first().id())
-                .collect(Collectors.partitioningBy(this::knows));
+                .collect(Collectors.partitioningBy(this::knowsPeers));
         relay(queue, order, others.getOrDefault(true, List.of()), relaysMax);
         others.getOrDefault(false, List.of()).forEach(member -> queue.add(member, order));
     }
 
-    /** Chooses the members that relay the order. Nodes of the group come first, since most members know them. */
-    private void relay(OrderQueue queue, TreeMessage.Founding order, List<Contact> members, int relaysMax) {
+    /** Chooses the relays, preferring the group's nodes because most members know them. */
+    private void relay(OrderQueue queue, TreeMessage.Split order, List<Contact> members, int relaysMax) {
         Descriptor group = groups.tree().unit(membership.level());
         List<Contact> ordered = members.stream()
                 .sorted(Comparator.comparing(member -> group == null || group.numberOf(member.id()) < 0))

@@ -21,9 +21,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What a leader does for its group or unit at every report. It describes the group to others, becomes a member of the
- * unit above, and has a group split that has grown too large. The leader of a unit also gives up groups that are
- * silent, and has small groups merge.
+ * A leader's periodic maintenance. It publishes the group's descriptor, joins the parent unit, and splits a group that
+ * is too large. A unit's leader also expires silent groups and merges small ones.
  */
 public final class LeaderDuties {
     private final AgentContext local;
@@ -35,7 +34,6 @@ public final class LeaderDuties {
 
     private record Sized(Descriptor group, int size) {}
 
-    /** The duties of one agent, wherever it leads. */
     public LeaderDuties(
             AgentContext local,
             HierarchySettings settings,
@@ -51,12 +49,12 @@ public final class LeaderDuties {
         this.orders = orders;
     }
 
-    /** Does what is due for a group or unit that this agent leads. */
+    /** Runs one tick for a group or unit that this agent leads. */
     public void lead(LocalGroup membership) {
         int level = membership.level();
         leaderDirectory.describe(membership);
         if (level > 0) {
-            giveUpSilentGroups(level);
+            expireSilentGroups(level);
         }
         Descriptor above = groups.tree().unit(level + 1);
         LocalGroup up = groups.at(level + 1);
@@ -68,12 +66,12 @@ public final class LeaderDuties {
         }
     }
 
-    private void giveUpSilentGroups(int level) {
+    private void expireSilentGroups(int level) {
         for (long group : summaries.expire(level)) {
             if (summaries.merged(level, group)) {
                 leaderDirectory.remove(level, group);
             } else {
-                leaderDirectory.miss(level, group);
+                leaderDirectory.markMissing(level, group);
             }
             local.observe(new TreeEvent.Vanished(level, group));
         }
@@ -82,7 +80,7 @@ public final class LeaderDuties {
 
     private void reshape(LocalGroup membership) {
         int level = membership.level();
-        int size = level == 0 ? groups.size(0) : summaries.heard(level);
+        int size = level == 0 ? groups.size(0) : summaries.countReporting(level);
         if (size > settings.formation().groupMax()) {
             orders.split(membership);
         } else if (level > 0) {
@@ -92,19 +90,15 @@ public final class LeaderDuties {
 
     // --- founding --------------------------------------------------------------------------------------------------
 
-    /**
-     * Returns what the election of a unit begins with. Where a whole tree starts anew, all leaders of groups found the
-     * unit together.
-     */
+    /** Returns a unit's initial configuration. In a preformed tree, all group leaders found the unit together. */
     private Configuration founding(Descriptor unit) {
         Directory directory = groups.tree().directory(unit.level());
-        boolean founder = groups.isAnew() && directory != null && directory.isLedBy(local.id());
+        boolean founder = groups.isPreformed() && directory != null && directory.isLedBy(local.id());
         return founder ? founding(unit, groups.members(unit.level())) : Configuration.NONE;
     }
 
     /**
-     * Returns the first configuration of a group that starts anew. The first node of its descriptor is the first
-     * candidate.
+     * Returns the bootstrap configuration of a preformed group. The descriptor's first node is the initial candidate.
      */
     public static Configuration founding(Descriptor group, Ids members) {
         Contact first = group.node(0);
@@ -113,19 +107,23 @@ public final class LeaderDuties {
 
     // --- merging ---------------------------------------------------------------------------------------------------
 
-    /** Has the smallest group of the unit join the nearest one that has room, if it is too small. One at a time. */
+    /**
+     * If the unit's smallest group is too small, merges it into the nearest group with enough capacity. At most one
+     * merge per tick.
+     */
     private void mergeSmallest(LocalGroup membership) {
         List<Sized> sized = sized(membership.level());
-        Sized least = sized.stream().min(Comparator.comparingInt(Sized::size)).orElse(null);
-        if (least == null || least.size() >= settings.formation().groupMin()) {
+        Sized smallest =
+                sized.stream().min(Comparator.comparingInt(Sized::size)).orElse(null);
+        if (smallest == null || smallest.size() >= settings.formation().groupMin()) {
             return;
         }
-        int room = settings.formation().groupMax() - least.size();
+        int sizeMax = settings.formation().groupMax() - smallest.size();
         sized.stream()
-                .filter(other -> !other.equals(least) && other.size() <= room)
-                .max(Comparator.<Sized>comparingInt(other -> sharedLabels(least, other))
+                .filter(other -> !other.equals(smallest) && other.size() <= sizeMax)
+                .max(Comparator.<Sized>comparingInt(other -> sharedLabels(smallest, other))
                         .thenComparingInt(other -> -other.size()))
-                .ifPresent(other -> merge(membership, least.group(), other.group()));
+                .ifPresent(other -> merge(membership, smallest.group(), other.group()));
     }
 
     private static int sharedLabels(Sized one, Sized other) {
@@ -154,19 +152,19 @@ public final class LeaderDuties {
     }
 
     /**
-     * Orders one group to join the other. If one of them is this agent's own, the other joins it, so that the unit
-     * keeps its leader.
+     * Orders one group to merge into the other. This agent's own group is always the survivor, so that the unit keeps
+     * its leader.
      */
-    private void merge(LocalGroup membership, Descriptor least, Descriptor other) {
-        Descriptor goes = isOwn(least) ? other : least;
-        Descriptor into = isOwn(least) ? least : other;
-        Contact leader = goes.node(0);
+    private void merge(LocalGroup membership, Descriptor smallest, Descriptor other) {
+        Descriptor dissolving = isOwn(smallest) ? other : smallest;
+        Descriptor into = isOwn(smallest) ? smallest : other;
+        Contact leader = dissolving.node(0);
         if (leader != null) {
-            TreeMessage order =
-                    new TreeMessage.Merger(goes.group(), membership.election().term(), into);
+            TreeMessage order = new TreeMessage.Merge(
+                    dissolving.group(), membership.election().term(), into);
             local.send(leader.address(), TreeCodec.wrap(order));
-            summaries.reports(membership.level()).merge(goes.group(), local.nowNanos());
-            leaderDirectory.remove(membership.level(), goes.group());
+            summaries.reports(membership.level()).merge(dissolving.group(), local.nowNanos());
+            leaderDirectory.remove(membership.level(), dissolving.group());
         }
     }
 }

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the members of a group in the order of their locations, so that a split leaves neighbours together. */
+/** Sorts a group's members by location, so that a split keeps neighbours together. */
 final class MembersByLocation {
     private final AgentContext local;
     private final LocalGroups groups;
     private final Summaries summaries;
 
-    /** A member, and the location of the member or of the group that it leads. */
+    /** A member and its location, or that of the group that it leads. */
     record Neighbour(Contact contact, Location location) {}
 
     MembersByLocation(AgentContext local, LocalGroups groups, Summaries summaries) {
@@ -29,29 +29,29 @@ final class MembersByLocation {
         this.summaries = summaries;
     }
 
-    /** Returns all members that this agent sees. */
+    /** Returns all known members. */
     List<Neighbour> all(int level) {
         return sorted(level, group -> true);
     }
 
-    /** Returns all members that this agent sees. Of a unit, only those whose groups have reported lately. */
-    List<Neighbour> heard(int level) {
-        return sorted(level, group -> summaries.hears(level, group.group()));
+    /** Returns the known members; in a unit, only those whose groups have reported recently. */
+    List<Neighbour> reporting(int level) {
+        return sorted(level, group -> summaries.isReporting(level, group.group()));
     }
 
     private List<Neighbour> sorted(int level, Predicate<Descriptor> counted) {
         List<Neighbour> members = new ArrayList<>(List.of(new Neighbour(groups.self(), location(level))));
         if (level == 0) {
-            mates(members);
+            addPeers(members);
         } else {
-            leaders(groups.tree().directory(level), counted, members);
+            addLeaders(groups.tree().directory(level), counted, members);
         }
         members.sort(Comparator.comparing(Neighbour::location)
                 .thenComparingLong(member -> member.contact().id()));
         return members;
     }
 
-    private void mates(List<Neighbour> into) {
+    private void addPeers(List<Neighbour> into) {
         local.roster().forEach(member -> {
             if (member.status().live() && member.id() != local.id()) {
                 into.add(new Neighbour(new Contact(member.id(), member.address()), Location.of(member)));
@@ -59,7 +59,7 @@ final class MembersByLocation {
         });
     }
 
-    private static void leaders(@Nullable Directory directory, Predicate<Descriptor> counted, List<Neighbour> into) {
+    private static void addLeaders(@Nullable Directory directory, Predicate<Descriptor> counted, List<Neighbour> into) {
         for (int i = 0; directory != null && i < directory.size(); i++) {
             Descriptor group = directory.at(i);
             Contact leader = group.node(0);
@@ -71,7 +71,7 @@ final class MembersByLocation {
         }
     }
 
-    /** Returns where this agent is, or where the group is that it leads in the unit of a level. */
+    /** Returns this agent's location or, in a unit, that of the child group that it leads. */
     Location location(int level) {
         Descriptor led = level == 0 ? null : groups.tree().unit(level - 1);
         return led == null
@@ -80,8 +80,8 @@ final class MembersByLocation {
     }
 
     /**
-     * Returns the index at which to split: where the zones differ most, within the middle third, and as near to the
-     * middle as possible. Both halves are then large enough to stay.
+     * Returns the index at which to split: the widest zone boundary in the middle third, nearest to the middle. The
+     * middle third keeps both halves large enough to survive.
      */
     static int border(List<Neighbour> sorted) {
         int size = sorted.size();
@@ -96,7 +96,7 @@ final class MembersByLocation {
         return best;
     }
 
-    /** Returns how many labels the zones before and after an index have in common. */
+    /** Returns how many labels the zones on either side of an index share. */
     private static int shared(List<Neighbour> sorted, int at) {
         Zone before = sorted.get(at - 1).location().zone();
         Zone after = sorted.get(at).location().zone();

@@ -9,56 +9,56 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.Timer;
 import java.util.ArrayDeque;
 
-/** The orders that an agent has yet to send. Some leave in every interval. */
+/** A rate-limited queue of outgoing split and merge orders. */
 final class OrderQueue {
     private final AgentContext local;
     private final HierarchySettings settings;
-    private final ArrayDeque<Telling> queue = new ArrayDeque<>(0);
-    private boolean planned;
+    private final ArrayDeque<Pending> queue = new ArrayDeque<>(0);
+    private boolean scheduled;
 
-    private record Telling(Contact to, TreeMessage message) {}
+    private record Pending(Contact to, TreeMessage message) {}
 
     OrderQueue(AgentContext local, HierarchySettings settings) {
         this.local = local;
         this.settings = settings;
     }
 
-    /** Adds an order for a member, unless that is this agent. */
+    /** Queues an order, unless it is addressed to this agent. */
     void add(Contact member, TreeMessage message) {
         if (member.id() != local.id()) {
-            queue.add(new Telling(member, message));
+            queue.add(new Pending(member, message));
         }
     }
 
-    /** Takes the timer that was planned. */
+    /** Handles the timer. */
     void fire() {
-        planned = false;
-        tell();
+        scheduled = false;
+        flush();
     }
 
     /** Sends as many orders as one interval allows. */
-    void tell() {
-        Telling next = queue.peek();
-        for (int i = 0; next != null && i < settings.formation().tellings() && tell(next); i++) {
+    void flush() {
+        Pending next = queue.peek();
+        for (int i = 0; next != null && i < settings.formation().tellings() && send(next); i++) {
             queue.remove();
             next = queue.peek();
         }
-        plan(settings.intervalNanos());
+        schedule(settings.intervalNanos());
     }
 
-    /** Sends one order. Returns false if the agent may not send now. */
-    private boolean tell(Telling telling) {
-        return local.sendUrgent(telling.to().address(), TreeCodec.wrap(telling.message()));
+    /** Sends one order. Returns false if the send limit is reached. */
+    private boolean send(Pending pending) {
+        return local.sendUrgent(pending.to().address(), TreeCodec.wrap(pending.message()));
     }
 
-    /** Begins to send after the current input. */
-    void plan() {
-        plan(0);
+    /** Schedules sending for after the current input. */
+    void schedule() {
+        schedule(0);
     }
 
-    private void plan(long delayNanos) {
-        if (!planned && !queue.isEmpty()) {
-            planned = true;
+    private void schedule(long delayNanos) {
+        if (!scheduled && !queue.isEmpty()) {
+            scheduled = true;
             local.schedule(delayNanos, Timer.token(TimerKinds.ORDERS, 0));
         }
     }

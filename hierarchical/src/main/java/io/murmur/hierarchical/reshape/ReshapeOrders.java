@@ -21,9 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Carries out the orders that end a group: its leader splits it in two, or has it join another group. One message tells
- * a member all it needs. Each agent that knows of an order passes it on to agents that still use the old group's id. So
- * the order reaches everybody, even if the leader that gave it is gone.
+ * Executes the split and merge orders that dissolve a group. An order is self-contained, and every agent that knows it
+ * forwards it to agents that still use the old group id. It therefore reaches all members even if the leader that
+ * issued it fails.
  */
 public final class ReshapeOrders {
     private final AgentContext local;
@@ -32,7 +32,7 @@ public final class ReshapeOrders {
     private final GroupMoves moves;
     private final MembersByLocation members;
     private final OrderQueue queue;
-    private final EndedGroups ended;
+    private final DissolvedGroups dissolved;
 
     public ReshapeOrders(
             AgentContext local, HierarchySettings settings, LocalGroups groups, GroupMoves moves, Summaries summaries) {
@@ -42,68 +42,67 @@ public final class ReshapeOrders {
         this.moves = moves;
         this.queue = new OrderQueue(local, settings);
         this.members = new MembersByLocation(local, groups, summaries);
-        this.ended = new EndedGroups(groups);
+        this.dissolved = new DissolvedGroups(groups);
     }
 
     // --- splits ----------------------------------------------------------------------------------------------------
 
-    /** Splits the group that this agent leads, unless it has done so already. */
+    /** Splits a group that this agent leads. Idempotent. */
     void split(LocalGroup membership) {
-        if (ended.recalls(membership.group())) {
+        if (dissolved.contains(membership.group())) {
             return;
         }
-        GroupSplit split = new GroupSplit(groups, membership, members.heard(membership.level()));
+        GroupSplit split = new GroupSplit(groups, membership, members.reporting(membership.level()));
         local.observe(new TreeEvent.Divided(membership.level(), membership.group(), split.size()));
-        split.tell(queue, settings.formation().relays());
-        ended.remember(membership.group(), split.lower());
-        ended.remember(membership.group(), split.upper());
+        split.enqueue(queue, settings.formation().relays());
+        dissolved.remember(membership.group(), split.lower());
+        dissolved.remember(membership.group(), split.upper());
         boolean founds = membership.level() + 1 > groups.tree().top();
         apply(isFor(split.lower()) ? split.lower() : split.upper());
         if (founds) {
             groups.foundAbove(split.above());
         }
-        queue.tell();
+        queue.flush();
     }
 
-    // --- a split is heard of ---------------------------------------------------------------------------------------
+    // --- incoming splits -------------------------------------------------------------------------------------------
 
     /**
-     * Takes the order to split from the leader or from another member, and relays it. An agent that only hears the
-     * order for the founders of the other half waits a moment, since it may be a founder of its own: the first election
-     * needs all founders.
+     * Handles and relays a split order from the leader or a peer. If the order lists the other half's founders, the
+     * agent waits for the next tick: it may be a founder of its own half, and the first election needs all founders.
      */
-    public void receive(TreeMessage.Founding order) {
-        TreeMessage.Founding heard = order.relayedTo(List.of());
-        ended.remember(order.group(), heard);
-        order.relayTo().stream().limit(settings.formation().relays()).forEach(member -> queue.add(member, heard));
-        queue.plan();
+    public void receive(TreeMessage.Split order) {
+        TreeMessage.Split forwarded = order.relayedTo(List.of());
+        dissolved.remember(order.group(), forwarded);
+        order.relayTo().stream().limit(settings.formation().relays()).forEach(member -> queue.add(member, forwarded));
+        queue.schedule();
         if (order.founders().size() == 0 || isFor(order)) {
             applySide(order);
         }
     }
 
-    /** Carries out orders that waited. An agent that was not told that it is a founder is none. */
+    /** Applies deferred split orders. An agent that no order has listed by now is not a founder. */
     public void tick() {
         for (int level = 0; level <= groups.highest(); level++) {
             LocalGroup membership = groups.at(level);
-            TreeMessage.Founding order = membership == null ? null : ended.split(membership.group());
+            TreeMessage.Split order = membership == null ? null : dissolved.split(membership.group());
             if (order != null) {
                 applySide(order);
             }
         }
     }
 
-    private void applySide(TreeMessage.Founding order) {
+    private void applySide(TreeMessage.Split order) {
         apply(isFor(order) ? order : order.mirrored());
     }
 
-    /** Returns whether an order is for the half that this agent is in. */
-    private boolean isFor(TreeMessage.Founding order) {
+    /** Returns whether an order is for this agent's half. */
+    private boolean isFor(TreeMessage.Split order) {
         return order.side().holds(members.location(order.level()));
     }
 
-    /** Becomes a member of the new group. Only the founders that the order lists begin with a vote. */
-    private void apply(TreeMessage.Founding order) {
+    /** Enters the new group. Only the listed founders start as voters. */
+    private void apply(TreeMessage.Split order) {
         int level = order.level();
         long founded = order.half().group();
         Contact first = order.half().first();
@@ -118,27 +117,27 @@ public final class ReshapeOrders {
             groups.tree(groups.tree().with(order.above()));
         }
         boolean founds = order.founders().contains(local.id());
-        Configuration begins = founds ? Configuration.founding(order.founders(), first.id()) : Configuration.NONE;
+        Configuration initial = founds ? Configuration.founding(order.founders(), first.id()) : Configuration.NONE;
         if (level == 0) {
-            groups.enter(founded, mates(order.side()), order.group(), begins);
+            groups.enter(founded, peers(order.side()), order.group(), initial);
         } else {
-            groups.enterUnit(level, founded, order.group(), begins);
+            groups.enterUnit(level, founded, order.group(), initial);
         }
         local.observe(new TreeEvent.Regrouped(level, order.group(), founded));
     }
 
-    /** Returns the members on a side, as far as this agent knows them, including those that are gone. */
-    private Roster mates(Side side) {
-        List<Member> mates = new ArrayList<>();
+    /** Returns the known members on one side, including dead and departed ones. */
+    private Roster peers(Side side) {
+        List<Member> peers = new ArrayList<>();
         local.roster().forEach(member -> {
             if (side.holds(Location.of(member))) {
-                mates.add(member);
+                peers.add(member);
             }
         });
-        return Roster.of(mates);
+        return Roster.of(peers);
     }
 
-    private static Directory half(Directory directory, TreeMessage.Founding order) {
+    private static Directory half(Directory directory, TreeMessage.Split order) {
         List<Descriptor> groups = new ArrayList<>();
         for (int i = 0; i < directory.size(); i++) {
             Descriptor group = directory.at(i);
@@ -147,29 +146,29 @@ public final class ReshapeOrders {
                 groups.add(group);
             }
         }
-        return Directory.of(order.half().group(), order.level(), groups).lacking(directory.absent());
+        return Directory.of(order.half().group(), order.level(), groups).withAbsent(directory.absent());
     }
 
     // --- merges ----------------------------------------------------------------------------------------------------
 
-    /** Has the group that this agent leads join another one. */
+    /** Merges a group that this agent leads into another. */
     public void merge(LocalGroup membership, Descriptor into) {
-        TreeMessage.Merger order =
-                new TreeMessage.Merger(membership.group(), membership.election().term(), into.brief());
+        TreeMessage.Merge order =
+                new TreeMessage.Merge(membership.group(), membership.election().term(), into.brief());
         members.all(membership.level()).forEach(member -> queue.add(member.contact(), order));
-        ended.remember(membership.group(), order);
+        dissolved.remember(membership.group(), order);
         local.observe(new TreeEvent.Merged(membership.level(), membership.group(), into.group()));
         join(order);
-        queue.tell();
+        queue.flush();
     }
 
-    /** Takes the order to join another group, from the leader or from another member. */
-    public void receive(TreeMessage.Merger order) {
-        ended.remember(order.group(), order);
+    /** Handles a merge order from the leader or a peer. */
+    public void receive(TreeMessage.Merge order) {
+        dissolved.remember(order.group(), order);
         join(order);
     }
 
-    private void join(TreeMessage.Merger order) {
+    private void join(TreeMessage.Merge order) {
         Descriptor into = order.into();
         int level = into.level();
         Directory before = groups.tree().directory(level);
@@ -180,25 +179,25 @@ public final class ReshapeOrders {
         groups.tree(groups.tree().with(into).with(Directory.empty(into.group(), level)));
         groups.enterUnit(level, into.group(), order.group(), Configuration.NONE);
         if (before != null) {
-            before.absent().forEach(missing -> groups.miss(missing.group()));
+            before.absent().forEach(missing -> groups.markMissing(missing.group()));
         }
         local.observe(new TreeEvent.Regrouped(level, order.group(), into.group()));
     }
 
-    // --- telling others --------------------------------------------------------------------------------------------
+    // --- redirects -------------------------------------------------------------------------------------------------
 
-    /** Returns whether this agent knows what became of a group. */
-    public boolean recalls(long group) {
-        return ended.recalls(group);
+    /** Returns whether a group is known to be dissolved. */
+    public boolean isDissolved(long group) {
+        return dissolved.contains(group);
     }
 
-    /** Answers an agent that uses the id of another group, if that group has ended. Returns whether it has. */
-    public boolean met(long group, long speaker, Reply reply) {
-        return ended.met(group, speaker, reply);
+    /** Redirects an agent that uses the id of a dissolved group. Returns whether the group is dissolved. */
+    public boolean redirect(long group, long sender, Reply reply) {
+        return dissolved.redirect(group, sender, reply);
     }
 
-    /** Sends more of the orders that wait. */
-    public void tell() {
+    /** Sends the next batch of queued orders. */
+    public void flush() {
         queue.fire();
     }
 }

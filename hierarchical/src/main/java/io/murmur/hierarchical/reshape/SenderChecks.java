@@ -10,8 +10,8 @@ import io.murmur.protocol.host.AgentContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether the sender of an order may give it. An agent obeys only members of its group, as far as it knows them,
- * including those that are gone. The sender is the one that the datagram names.
+ * Authorises the senders of orders. An agent obeys only known members of its group, including dead and departed ones.
+ * The sender is taken from the datagram's header.
  */
 public final class SenderChecks {
     private final AgentContext local;
@@ -22,38 +22,38 @@ public final class SenderChecks {
         this.groups = groups;
     }
 
-    /** Returns why an order to split a group is refused, or null. */
-    public TreeEvent.@Nullable Reason flaw(TreeMessage.Founding order, long from) {
-        boolean addsUp = isNew(order.half(), order)
+    /** Returns why a split order is rejected, or null. */
+    public TreeEvent.@Nullable Reason validate(TreeMessage.Split order, long from) {
+        boolean consistent = isNew(order.half(), order)
                 && isNew(order.other(), order)
                 && order.half().group() != order.other().group()
                 && order.above().level() == order.level() + 1;
-        TreeEvent.Reason flaw = flaw(at(order.group(), order.level()), from);
-        return flaw != null || addsUp ? flaw : TreeEvent.Reason.DOES_NOT_ADD_UP;
+        TreeEvent.Reason rejection = validate(at(order.group(), order.level()), from);
+        return rejection != null || consistent ? rejection : TreeEvent.Reason.DOES_NOT_ADD_UP;
     }
 
-    private static boolean isNew(TreeMessage.Founding.Half half, TreeMessage.Founding order) {
+    private static boolean isNew(TreeMessage.Split.Half half, TreeMessage.Split order) {
         return half.group() != 0 && half.group() != order.group();
     }
 
-    /** Returns why an order to join another group is refused, or null. */
-    public TreeEvent.@Nullable Reason flaw(TreeMessage.Merger order, long from) {
+    /** Returns why a merge order is rejected, or null. */
+    public TreeEvent.@Nullable Reason validate(TreeMessage.Merge order, long from) {
         LocalGroup membership = at(order.group(), order.into().level());
-        TreeEvent.Reason flaw = commands(membership, from) ? null : flaw(membership, from);
-        boolean addsUp = order.into().group() != order.group();
-        return flaw != null || addsUp ? flaw : TreeEvent.Reason.DOES_NOT_ADD_UP;
+        TreeEvent.Reason rejection = isParentLeader(membership, from) ? null : validate(membership, from);
+        boolean consistent = order.into().group() != order.group();
+        return rejection != null || consistent ? rejection : TreeEvent.Reason.DOES_NOT_ADD_UP;
     }
 
-    /** Returns whether the sender leads the unit above a group that this agent leads. */
-    public boolean commands(@Nullable LocalGroup membership, long from) {
+    /** Returns whether the sender leads the parent unit of a group that this agent leads. */
+    public boolean isParentLeader(@Nullable LocalGroup membership, long from) {
         LocalGroup up = membership == null || !membership.leads() ? null : groups.at(membership.level() + 1);
         return up != null && up.election().leader() == from;
     }
 
-    /** Returns why addresses of members of a unit are refused, or null. */
-    public TreeEvent.@Nullable Reason flaw(TreeMessage.Roll addresses, long from) {
+    /** Returns why an address list is rejected, or null. */
+    public TreeEvent.@Nullable Reason validate(TreeMessage.AddressList addresses, long from) {
         LocalGroup membership = groups.of(addresses.unit());
-        return flaw(membership == null || membership.level() == 0 ? null : membership, from);
+        return validate(membership == null || membership.level() == 0 ? null : membership, from);
     }
 
     private @Nullable LocalGroup at(long group, int level) {
@@ -61,36 +61,36 @@ public final class SenderChecks {
         return membership == null || membership.level() != level ? null : membership;
     }
 
-    private TreeEvent.@Nullable Reason flaw(@Nullable LocalGroup membership, long from) {
+    private TreeEvent.@Nullable Reason validate(@Nullable LocalGroup membership, long from) {
         if (membership == null) {
             return TreeEvent.Reason.FOREIGN_GROUP;
         }
-        boolean mate = membership.level() == 0 ? isMate(membership, from) : isFellow(membership, from);
-        return mate ? null : TreeEvent.Reason.STRANGER;
+        boolean member = membership.level() == 0 ? isGroupMember(membership, from) : isUnitMember(membership, from);
+        return member ? null : TreeEvent.Reason.STRANGER;
     }
 
     /**
-     * Returns whether an agent is a member of the group. An agent that has just restarted knows its mates only from the
-     * stored configuration.
+     * Returns whether an agent is a member of the level-0 group. After a restart, only the persisted configuration
+     * identifies the members.
      */
-    private boolean isMate(LocalGroup membership, long from) {
+    private boolean isGroupMember(LocalGroup membership, long from) {
         return local.roster().find(from) != null
                 || membership.election().configuration().contains(from);
     }
 
     /**
-     * Returns whether an agent may speak in a unit: it is a member, a node of the unit or of one of its groups, or it
-     * led the unit that this one came from or had a vote there.
+     * Returns whether an agent belongs to a unit: as a voter, as a node of the unit or of one of its groups, or as the
+     * leader or a voter of the unit's predecessor.
      */
-    private boolean isFellow(LocalGroup membership, long agent) {
+    private boolean isUnitMember(LocalGroup membership, long agent) {
         Descriptor unit = groups.tree().unit(membership.level());
         return membership.election().configuration().contains(agent)
                 || (unit != null && unit.numberOf(agent) >= 0)
-                || speaks(groups.tree().directory(membership.level()), agent)
-                || groups.decided(membership.replaced(), agent);
+                || isNodeIn(groups.tree().directory(membership.level()), agent)
+                || groups.wasVoterOrLeader(membership.replaced(), agent);
     }
 
-    private static boolean speaks(@Nullable Directory directory, long agent) {
+    private static boolean isNodeIn(@Nullable Directory directory, long agent) {
         for (int i = 0; directory != null && i < directory.size(); i++) {
             if (directory.at(i).numberOf(agent) >= 0) {
                 return true;

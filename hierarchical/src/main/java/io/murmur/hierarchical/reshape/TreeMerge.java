@@ -22,35 +22,35 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Merges trees. There may be several: a swarm may start as more than one, a partition leaves several, and a unit that
- * lost the quorum of its members leaves its groups without a leader above.
+ * Merges separate trees. They arise from concurrent bootstraps, from partitions, and from units that lose their quorum
+ * and orphan their groups.
  *
- * <p>The leader of a separate tree sends hails to agents that may be in another one. When two trees meet, the lower one
- * becomes a group of a unit of the higher one. Of two trees of equal height, the one with the higher id joins the other
- * if both top groups fit into one. For groups of agents one of them must also be too small alone, since its agents have
- * to move. Otherwise the leader with the lower id founds a unit above both.
+ * <p>The leader of a separate tree sends discovery messages to agents that may be in another. When two trees meet, the
+ * lower one attaches to a unit of the higher one. At equal height, the top group with the higher id merges into the
+ * other if both fit into one group. At level 0 one of them must also be undersized, because its agents have to move.
+ * Otherwise the leader of the group with the lower id founds a unit above both.
  */
 public final class TreeMerge {
-    /** Nodes of lost units that are remembered. */
-    private static final int ACQUAINTED_MAX = 64;
-    /** Hails that are sent at a time, since many of the agents that were known may be gone. */
-    private static final int HAILS = 3;
+    /** The maximum number of retained nodes of lost units. */
+    private static final int LOST_NODES_MAX = 64;
+    /** Discovery messages per tick. More than one, because many targets may be gone. */
+    private static final int DISCOVERY_FANOUT = 3;
 
     private final AgentContext local;
     private final HierarchySettings settings;
     private final LocalGroups groups;
     private final ReshapeOrders orders;
     private final Reports reports;
-    /** Nodes of lost units, the next one to hail first. */
-    private List<Address> acquaintances = List.of();
+    /** Nodes of lost units, in round-robin order. */
+    private List<Address> lostNodes = List.of();
 
     private List<Address> seeds;
 
     /**
-     * Looks for other trees on behalf of one agent.
+     * Creates the component for one agent.
      *
-     * @param seeds where other agents of the swarm may be
-     * @param reports know up to which level this agent hears of leaders
+     * @param seeds addresses at which other trees may be found
+     * @param reports supplies this agent's reach
      */
     public TreeMerge(
             AgentContext local,
@@ -67,20 +67,20 @@ public final class TreeMerge {
         this.reports = reports;
     }
 
-    // --- looking for others ----------------------------------------------------------------------------------------
+    // --- discovery -------------------------------------------------------------------------------------------------
 
-    /** Takes the present seeds, and sends hails if this agent leads a separate tree. */
-    public void tick(List<Address> presentSeeds) {
-        seeds = presentSeeds;
+    /** Updates the seeds, and sends discovery messages if this agent leads a separate tree. */
+    public void tick(List<Address> currentSeeds) {
+        seeds = currentSeeds;
         LocalGroup top = top();
         if (top == null || !top.acts()) {
             return;
         }
-        acquaint(top.level() + 1);
-        for (int i = 0; i < HAILS; i++) {
+        addLostNodes(top.level() + 1);
+        for (int i = 0; i < DISCOVERY_FANOUT; i++) {
             Address to = next(i % 2 == 0);
             if (to != null) {
-                local.send(to, TreeCodec.wrap(hail(false)));
+                local.send(to, TreeCodec.wrap(discovery(false)));
             }
         }
     }
@@ -89,34 +89,34 @@ public final class TreeMerge {
         return groups.top(settings.formation().orphanNanos());
     }
 
-    /** Remembers the nodes of a unit that has no leader, and of the units that this agent was below before. */
-    private void acquaint(int level) {
+    /** Records the nodes of a leaderless unit and of former ancestor units. */
+    private void addLostNodes(int level) {
         Directory directory = groups.tree().directory(level);
         for (int i = 0; directory != null && i < directory.size(); i++) {
-            directory.at(i).nodes().stream().limit(1).forEach(node -> acquaint(node, false));
+            directory.at(i).nodes().stream().limit(1).forEach(node -> addLostNode(node, false));
         }
         Descriptor unit = groups.tree().unit(level);
         if (unit != null) {
-            unit.nodes().forEach(node -> acquaint(node, false));
+            unit.nodes().forEach(node -> addLostNode(node, false));
         }
-        groups.formerNodes().forEach(node -> acquaint(node, false));
+        groups.formerNodes().forEach(node -> addLostNode(node, false));
     }
 
     /**
-     * Returns the next agent to hail: a node of a lost unit, or else one that may be beyond a partition, such as a
-     * seed, a dead member, or the last leader of a missing group.
+     * Returns the next discovery target: a node of a lost unit, or a seed, a dead member or the last leader of a
+     * missing group.
      */
-    private @Nullable Address next(boolean acquainted) {
+    private @Nullable Address next(boolean preferLostNode) {
         List<Address> missed = missed();
-        if (!acquaintances.isEmpty() && (acquainted || missed.isEmpty())) {
-            Address first = acquaintances.removeFirst();
-            acquaintances.add(first);
+        if (!lostNodes.isEmpty() && (preferLostNode || missed.isEmpty())) {
+            Address first = lostNodes.removeFirst();
+            lostNodes.add(first);
             return first;
         }
         return missed.isEmpty() ? null : missed.get(local.random().nextInt(missed.size()));
     }
 
-    /** Returns the addresses of agents that may be beyond a partition. */
+    /** Returns the addresses of agents that may be on the other side of a partition. */
     private List<Address> missed() {
         List<Address> missed = new ArrayList<>(seeds);
         local.roster().forEach(member -> {
@@ -135,19 +135,21 @@ public final class TreeMerge {
         return missed;
     }
 
-    private void acquaint(Contact node, boolean first) {
-        if (node.id() != local.id() && !acquaintances.contains(node.address())) {
-            if (acquaintances.isEmpty()) {
-                acquaintances = new ArrayList<>();
+    private void addLostNode(Contact node, boolean first) {
+        if (node.id() != local.id() && !lostNodes.contains(node.address())) {
+            if (lostNodes.isEmpty()) {
+                lostNodes = new ArrayList<>();
             }
-            acquaintances.add(first ? 0 : acquaintances.size(), node.address());
-            if (acquaintances.size() > ACQUAINTED_MAX) {
-                acquaintances.removeLast();
+            lostNodes.add(first ? 0 : lostNodes.size(), node.address());
+            if (lostNodes.size() > LOST_NODES_MAX) {
+                lostNodes.removeLast();
             }
         }
     }
 
-    /** Returns this agent's groups, the lowest first, as far up as it leads them or hears of their leaders. */
+    /**
+     * Returns this agent's chain, lowest first, up to the highest level that it leads or that has a reachable leader.
+     */
     private List<Descriptor> ledTree() {
         LocalGroup top = top();
         List<Descriptor> chain = groups.tree().chain();
@@ -155,52 +157,52 @@ public final class TreeMerge {
         return chain.subList(0, height + 1);
     }
 
-    private TreeMessage.Hail hail(boolean answer) {
+    private TreeMessage.Discovery discovery(boolean response) {
         List<Descriptor> units = ledTree().stream().map(Descriptor::brief).toList();
-        return new TreeMessage.Hail(answer, size(units.size() - 1), units);
+        return new TreeMessage.Discovery(response, size(units.size() - 1), units);
     }
 
-    /** Gives up the unit above, so that what this agent leads is a tree of its own. */
+    /** Abandons the parent unit, which makes this agent's subtree a separate tree. */
     private void abandon(int level) {
         Descriptor unit = groups.tree().unit(level);
         if (unit != null) {
             local.observe(new TreeEvent.Abandoned(level, unit.group()));
-            groups.miss(unit.group());
+            groups.markMissing(unit.group());
             groups.leaveUnits(level);
             groups.tree(groups.tree().upTo(level - 1));
         }
     }
 
-    // --- meeting them ----------------------------------------------------------------------------------------------
+    // --- merging ---------------------------------------------------------------------------------------------------
 
     /**
-     * Takes a hail, which shows the groups that its sender is below. Only an agent that is named in it, or that this
-     * agent hails itself, is believed.
+     * Handles a discovery message, which carries the sender's chain. The sender must appear in that chain, or be
+     * responding to this agent's own message.
      */
-    public void receive(TreeMessage.Hail hail, long from, Reply reply) {
-        if (!names(hail.chain(), from) && !(hail.answer() && hails(reply.to()))) {
+    public void receive(TreeMessage.Discovery discovery, long from, Reply reply) {
+        if (!names(discovery.chain(), from) && !(discovery.response() && isDiscoveryTarget(reply.to()))) {
             local.observe(new TreeEvent.Refused(from, TreeEvent.Reason.STRANGER));
             return;
         }
-        LocalGroup adrift = top();
-        if (adrift != null) {
-            learn(adrift.level() + 1, hail.chain());
+        LocalGroup orphaned = top();
+        if (orphaned != null) {
+            learn(orphaned.level() + 1, discovery.chain());
         }
         List<Descriptor> units = ledTree();
         Descriptor mine = units.isEmpty() ? null : units.getLast();
-        if (mine == null || hail.chain().stream().anyMatch(unit -> lists(own(adrift), unit))) {
-            return; // one tree, or nothing to show
+        if (mine == null || discovery.chain().stream().anyMatch(unit -> lists(own(orphaned), unit))) {
+            return; // same tree, or no chain to respond with
         }
         LocalGroup top = top();
         if (top != null && top.acts()) {
-            meet(top, mine, hail);
+            reconcile(top, mine, discovery);
         }
-        if (!hail.answer() && !ledTree().isEmpty()) {
-            reply.say(TreeCodec.wrap(hail(true)));
+        if (!discovery.response() && !ledTree().isEmpty()) {
+            reply.say(TreeCodec.wrap(discovery(true)));
         }
     }
 
-    /** Takes the later descriptor of a unit that this agent has lost sight of. */
+    /** Adopts a newer descriptor of a unit with which this agent has lost contact. */
     private void learn(int level, List<Descriptor> chain) {
         Descriptor known = groups.tree().unit(level);
         Descriptor heard = level < chain.size() ? chain.get(level) : null;
@@ -209,12 +211,10 @@ public final class TreeMerge {
         }
     }
 
-    /**
-     * Returns the groups that this agent is below. If it has lost sight of a unit, it cannot tell what is above that.
-     */
-    private List<Descriptor> own(@Nullable LocalGroup adrift) {
+    /** Returns this agent's chain, truncated after a leaderless unit because anything above it may be stale. */
+    private List<Descriptor> own(@Nullable LocalGroup orphaned) {
         List<Descriptor> chain = groups.tree().chain();
-        return adrift == null ? chain : chain.subList(0, Math.min(chain.size(), adrift.level() + 2));
+        return orphaned == null ? chain : chain.subList(0, Math.min(chain.size(), orphaned.level() + 2));
     }
 
     private static boolean lists(List<Descriptor> chain, Descriptor unit) {
@@ -225,18 +225,18 @@ public final class TreeMerge {
         return chain.stream().anyMatch(unit -> unit.numberOf(agent) >= 0);
     }
 
-    private boolean hails(Address address) {
-        return acquaintances.contains(address) || missed().contains(address);
+    private boolean isDiscoveryTarget(Address address) {
+        return lostNodes.contains(address) || missed().contains(address);
     }
 
-    private void meet(LocalGroup top, Descriptor mine, TreeMessage.Hail hail) {
-        Descriptor theirs = hail.top();
+    private void reconcile(LocalGroup top, Descriptor mine, TreeMessage.Discovery discovery) {
+        Descriptor theirs = discovery.top();
         boolean first = Long.compareUnsigned(mine.group(), theirs.group()) < 0;
-        boolean equal = theirs.level() == top.level() && despairs(top);
-        boolean fits = belong(top.level(), size(top.level()), hail.size());
+        boolean equal = theirs.level() == top.level() && hasNoParent(top);
+        boolean fits = shouldMerge(top.level(), size(top.level()), discovery.size());
         if (theirs.level() > top.level()) {
             abandon(top.level() + 1);
-            joinAbove(top, hail.chain());
+            joinAbove(top, discovery.chain());
         } else if (equal && fits && !first && !theirs.nodes().isEmpty()) {
             abandon(top.level() + 1);
             orders.merge(top, theirs);
@@ -248,21 +248,21 @@ public final class TreeMerge {
                     0,
                     1,
                     List.of(groups.self())));
-        } else if (hail.answer() && !theirs.nodes().isEmpty()) {
-            acquaint(theirs.nodes().getFirst(), true); // it is for their leader to act
+        } else if (discovery.response() && !theirs.nodes().isEmpty()) {
+            addLostNode(theirs.nodes().getFirst(), true); // the other leader must act
         }
     }
 
-    /** Returns whether two top groups should become one. */
-    private boolean belong(int level, int size, int other) {
+    /** Returns whether two top groups should merge. */
+    private boolean shouldMerge(int level, int size, int other) {
         FormationSettings formation = settings.formation();
         boolean small = level > 0 || Math.min(size, other) < formation.groupMin();
         return small && other <= formation.groupMax() - size;
     }
 
     /**
-     * Returns how many members the group at a level has. A new leader has yet to hear of some, so the voters count as
-     * well.
+     * Returns the size of the group at a level. Also considers the configuration, because a new leader has yet to learn
+     * of some members.
      */
     private int size(int level) {
         LocalGroup membership = groups.at(level);
@@ -272,13 +272,13 @@ public final class TreeMerge {
         return Math.max(groups.size(level), voters);
     }
 
-    /** Returns whether this agent expects no higher unit: it had none, or that has had no leader for long. */
-    private boolean despairs(LocalGroup top) {
+    /** Returns whether there is no parent unit, or it has been leaderless for the full orphan timeout. */
+    private boolean hasNoParent(LocalGroup top) {
         LocalGroup above = groups.at(top.level() + 1);
         return above == null || above.leaderlessNanos() > settings.formation().orphanNanos();
     }
 
-    /** Makes the tree that this agent leads a group of the other tree's unit above. */
+    /** Attaches this agent's subtree to the other tree's unit one level up. */
     private void joinAbove(LocalGroup top, List<Descriptor> chain) {
         KnownTree tree = groups.tree();
         for (Descriptor unit : chain) {

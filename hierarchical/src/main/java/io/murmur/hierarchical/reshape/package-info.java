@@ -1,8 +1,7 @@
 /**
- * How the tree changes its shape. A leader looks after its group in
- * {@link io.murmur.hierarchical.reshape.LeaderDuties}: it has a large group split and small ones merge.
- * {@link io.murmur.hierarchical.reshape.ReshapeOrders} carries such orders out and passes them on.
- * {@link io.murmur.hierarchical.reshape.TreeMerge} joins trees that formed apart or lost each other.
+ * Splitting and merging groups and trees. {@link io.murmur.hierarchical.reshape.LeaderDuties} decides when to split a
+ * large group or merge a small one. {@link io.murmur.hierarchical.reshape.ReshapeOrders} executes and forwards those
+ * orders. {@link io.murmur.hierarchical.reshape.TreeMerge} unites trees that formed separately or were partitioned.
  */
 @NullMarked
 package io.murmur.hierarchical.reshape;

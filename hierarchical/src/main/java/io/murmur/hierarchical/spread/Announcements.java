@@ -21,11 +21,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offers new entries to members of this group, and to nodes of other groups, in a few rounds. So an agent that the
- * multicast missed hears of an entry after a moment.
+ * Lazy push: offers new entries to group members and to other groups' nodes for a few rounds, so that agents missed by
+ * the multicast catch up quickly.
  *
- * <p>Targets are not random. All agents that announce an entry add the same distances to their own position in the
- * roster. So every member receives about as many offers as any other, and from other members in each round.
+ * <p>Targets are deterministic. Every announcer of an entry adds the same offsets to its own roster position, so all
+ * members receive about the same number of offers, from different peers in each round.
  */
 final class Announcements {
     private final AgentContext local;
@@ -35,25 +35,24 @@ final class Announcements {
     private final Budget budget;
     private List<Announcement> open = List.of();
     private long turn;
-    private boolean planned;
+    private boolean scheduled;
 
     private static final class Announcement {
         final Entry entry;
-        /** The next round; below 0 the entry is still on its way. */
+        /** The next round; negative while the multicast is still in flight. */
         int round;
 
-        Announcement(Entry entry, int waits) {
+        Announcement(Entry entry, int delayRounds) {
             this.entry = entry;
-            this.round = -waits;
+            this.round = -delayRounds;
         }
     }
 
     /**
-     * Begins without announcements.
+     * Starts empty.
      *
-     * @param tree what the agent knows of the tree
-     * @param budget what it may send
-     * @param timer the kind of the timers to ask for
+     * @param tree the agent's current view of the tree
+     * @param timer the timer kind to schedule
      */
     Announcements(AgentContext local, SpreadSettings settings, Supplier<KnownTree> tree, Budget budget, int timer) {
         this.local = local;
@@ -63,7 +62,7 @@ final class Announcements {
         this.timer = timer;
     }
 
-    /** Returns whether one more entry may be announced. */
+    /** Returns whether there is capacity for another entry. */
     boolean ready() {
         return open.size() < settings.announcedMax();
     }
@@ -75,30 +74,30 @@ final class Announcements {
     /**
      * Announces an entry.
      *
-     * @param waits the number of rounds to wait first, while the entry is still on its way
+     * @param delayRounds the number of rounds to wait for the multicast first
      */
-    void add(Entry entry, int waits) {
+    void add(Entry entry, int delayRounds) {
         if (open.isEmpty()) {
             open = new ArrayList<>(1);
         }
-        open.add(new Announcement(entry, waits));
-        plan();
+        open.add(new Announcement(entry, delayRounds));
+        schedule();
     }
 
-    /** Takes a timer: does one round. */
+    /** Runs one round. */
     void fire(long firedTurn) {
         if (firedTurn != turn) {
             return;
         }
-        planned = false;
+        scheduled = false;
         open.removeIf(each -> !isCurrent(each.entry));
-        tell();
+        sendRound();
         open.forEach(each -> each.round++);
         open.removeIf(each -> each.round >= settings.announcements().size());
         if (open.isEmpty()) {
             open = List.of();
         } else {
-            plan();
+            schedule();
         }
     }
 
@@ -106,43 +105,43 @@ final class Announcements {
         return entry.equals(local.state().get(entry.key()));
     }
 
-    private void plan() {
-        if (!planned) {
-            planned = true;
+    private void schedule() {
+        if (!scheduled) {
+            scheduled = true;
             local.schedule(settings.announcementNanos(), Timer.token(timer, ++turn));
         }
     }
 
     /**
-     * Sends the offers of one round. Nodes of other groups come first, since they may hear of an entry from nobody
-     * else. Members for which there is no room are left to the others that announce the same.
+     * Sends one round of offers. Other groups' nodes come first, because they may have no other source. Members beyond
+     * the budget are left to the other announcers.
      */
-    private void tell() {
+    private void sendRound() {
         Map<Address, List<Entry>> others = new LinkedHashMap<>();
-        Map<Address, List<Entry>> mates = new LinkedHashMap<>();
+        Map<Address, List<Entry>> peers = new LinkedHashMap<>();
         for (Announcement each : open) {
             if (each.round >= 0) {
-                others(each, others);
-                mates(each, mates);
+                addOtherGroups(each, others);
+                addPeers(each, peers);
             }
         }
-        if (!others.isEmpty() || !mates.isEmpty()) {
-            int contacts = offer(others, budget::speaks) + offer(mates, budget::offers);
+        if (!others.isEmpty() || !peers.isEmpty()) {
+            int contacts = offer(others, budget::maySend) + offer(peers, budget::mayOffer);
             local.observe(new SpreadEvent.Announced(contacts, open.size()));
         }
     }
 
-    /** Adds the members of this group that are told of an entry in this round. */
-    private void mates(Announcement announcement, Map<Address, List<Entry>> offers) {
+    /** Adds the group members that are offered an entry in this round. */
+    private void addPeers(Announcement announcement, Map<Address, List<Entry>> offers) {
         Roster roster = local.roster();
         int others = roster.places() - 1;
         int contacts = Math.min(settings.announcements().get(announcement.round), others);
         int before = sum(settings.announcements().subList(0, announcement.round));
         long seed = seed(announcement.entry, 0);
         for (int i = 0; i < contacts; i++) {
-            Member mate = mate(roster, seed % others + (long) (before + i) * stride(others));
-            if (mate != null) {
-                note(offers, mate.address(), announcement.entry);
+            Member peer = peer(roster, seed % others + (long) (before + i) * stride(others));
+            if (peer != null) {
+                addOffer(offers, peer.address(), announcement.entry);
             }
         }
     }
@@ -151,7 +150,7 @@ final class Announcements {
         return SplitMix64.next(TimeSlot.of(entry) + round) >>> 1;
     }
 
-    /** Returns the distance between two targets, so that the targets of all rounds are different. */
+    /** Returns the offset between targets, chosen so that no target repeats across rounds. */
     private int stride(int others) {
         return Math.max(1, others / Math.max(1, sum(settings.announcements())));
     }
@@ -160,15 +159,15 @@ final class Announcements {
         return contacts.stream().mapToInt(Integer::intValue).sum();
     }
 
-    private static void note(Map<Address, List<Entry>> offers, Address to, Entry entry) {
-        offers.computeIfAbsent(to, nobody -> new ArrayList<>(1)).add(entry);
+    private static void addOffer(Map<Address, List<Entry>> offers, Address to, Entry entry) {
+        offers.computeIfAbsent(to, _ -> new ArrayList<>(1)).add(entry);
     }
 
     /**
-     * Adds nodes of other groups. A node of a group also tells a node of another group, so that a group is found that
-     * was missed as a whole.
+     * If this agent is a node, adds a node of a sibling group at each level. This repairs groups that the multicast
+     * missed entirely.
      */
-    private void others(Announcement announcement, Map<Address, List<Entry>> offers) {
+    private void addOtherGroups(Announcement announcement, Map<Address, List<Entry>> offers) {
         KnownTree known = tree.get();
         long seed = seed(announcement.entry, announcement.round);
         for (int level = 1; level <= known.directories().size(); level++) {
@@ -176,12 +175,12 @@ final class Announcements {
             Descriptor own = known.unit(level - 1);
             Contact other = directory == null || own == null ? null : other(directory, own, seed);
             if (other != null) {
-                note(offers, other.address(), announcement.entry);
+                addOffer(offers, other.address(), announcement.entry);
             }
         }
     }
 
-    /** Returns the node of another group to tell. All groups, and all nodes of each, are told equally often. */
+    /** Chooses a node of a sibling group, uniformly over groups and their nodes. */
     private @Nullable Contact other(Directory directory, Descriptor own, long seed) {
         int index = directory.indexOf(own.group());
         int node = own.numberOf(local.id());
@@ -194,19 +193,19 @@ final class Announcements {
         return nodes == 0 ? null : group.node((int) ((node + (seed >>> Integer.SIZE)) % nodes));
     }
 
-    /** Returns the member at a distance behind this agent in the roster, or null if that place has no live member. */
-    private @Nullable Member mate(Roster roster, long distance) {
+    /** Returns the member at an offset from this agent in the roster, or null if that slot has no live peer. */
+    private @Nullable Member peer(Roster roster, long distance) {
         int places = roster.places();
         int shift = 1 + (int) (distance % (places - 1));
-        Member mate = roster.at((roster.placeOf(local.id()) + shift) % places);
-        return mate != null && mate.status().live() && mate.id() != local.id() ? mate : null;
+        Member peer = roster.at((roster.placeOf(local.id()) + shift) % places);
+        return peer != null && peer.status().live() && peer.id() != local.id() ? peer : null;
     }
 
-    /** Sends offers while there is room. Returns to how many agents. */
-    private int offer(Map<Address, List<Entry>> offers, BooleanSupplier room) {
+    /** Sends offers while the budget lasts. Returns the number of recipients. */
+    private int offer(Map<Address, List<Entry>> offers, BooleanSupplier hasBudget) {
         int contacts = 0;
         for (Map.Entry<Address, List<Entry>> each : offers.entrySet()) {
-            if (room.getAsBoolean()) {
+            if (hasBudget.getAsBoolean()) {
                 offer(each.getKey(), each.getValue());
                 contacts++;
             }

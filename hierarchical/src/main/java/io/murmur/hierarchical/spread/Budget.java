@@ -4,28 +4,27 @@ import io.murmur.protocol.host.AgentContext;
 import io.murmur.protocol.host.SendLimiter;
 
 /**
- * What an agent may still send in the current interval. Everything that it has sent counts, for whatever reason. A part
- * of the limit stays free for answers, which nobody can plan: if a job is answered too late, it is sent again.
+ * Apportions the current interval's send limit. All datagrams count, whatever their purpose. A share is reserved for
+ * responses, because a late acknowledgement causes a retransmission.
  */
 final class Budget {
-    /** One part of this many stays free for answers, of the datagrams that need not carry entries. */
-    private static final int ANSWERS_DIVISOR = 2;
-    /** After one part of this many of the limit, an agent says nothing that others would say as well. */
-    private static final int COMMON_DIVISOR = 2;
+    /** Responses are reserved 1/n of the datagrams beyond the payload limit. */
+    private static final int RESPONSES_DIVISOR = 2;
+    /** Redundant traffic stops once 1/n of the limit is used. */
+    private static final int REDUNDANT_DIVISOR = 2;
 
     private final SendLimiter limiter;
     private final SpreadSettings settings;
     private int waiting;
 
-    /** The budget of one agent. */
     Budget(AgentContext local, SpreadSettings settings) {
         this.limiter = local.limiter();
         this.settings = settings;
     }
 
     /**
-     * Notes how many datagrams with entries wait. They go before offers. Those that are relayed go before everything
-     * else, since whole parts of the tree wait for them.
+     * Records the number of queued payloads. They take precedence over offers. Relayed payloads take precedence over
+     * everything, because entire subtrees wait for them.
      */
     void waiting(int datagrams, int relayed) {
         waiting = datagrams;
@@ -33,56 +32,56 @@ final class Budget {
     }
 
     /**
-     * Returns how many datagrams with entries may be sent now without being asked for.
+     * Returns how many payloads may be pushed now.
      *
-     * @param relayed whether they are relayed; then they may also take the room that is kept for answers
+     * @param relayed whether they are relayed, and so may use the share reserved for responses
      */
     int payloads(boolean relayed) {
-        int room = relayed ? limiter.regularMax() - limiter.sent() : planned();
-        return Math.min(settings.payloadsMax() - limiter.sentWithEntries(), room);
+        int available = relayed ? limiter.regularMax() - limiter.sent() : unreserved();
+        return Math.min(settings.payloadsMax() - limiter.sentWithEntries(), available);
     }
 
     /**
-     * Returns whether another offer to a member may be sent now. Many members hold the same entry, so an agent with
-     * much to carry leaves offers to the others.
+     * Returns whether another offer may be sent to a member. Many members have the same entry, so a busy agent leaves
+     * offers to the others.
      */
-    boolean offers() {
-        return common() > Math.clamp(waiting, 0, Math.max(0, settings.payloadsMax() - limiter.sentWithEntries()));
+    boolean mayOffer() {
+        return redundant() > Math.clamp(waiting, 0, Math.max(0, settings.payloadsMax() - limiter.sentWithEntries()));
     }
 
-    /** Returns whether another datagram without entries may be sent now without being asked for. */
-    boolean speaks() {
-        return planned() > 0;
+    /** Returns whether another unsolicited datagram without entries may be sent. */
+    boolean maySend() {
+        return unreserved() > 0;
     }
 
-    private int common() {
-        return limiter.regularMax() / COMMON_DIVISOR - limiter.sent();
+    private int redundant() {
+        return limiter.regularMax() / REDUNDANT_DIVISOR - limiter.sent();
     }
 
-    private int planned() {
-        int kept = Math.max(0, limiter.regularMax() - settings.payloadsMax()) / ANSWERS_DIVISOR;
-        return limiter.regularMax() - kept - limiter.sent();
+    private int unreserved() {
+        int reserved = Math.max(0, limiter.regularMax() - settings.payloadsMax()) / RESPONSES_DIVISOR;
+        return limiter.regularMax() - reserved - limiter.sent();
     }
 
-    /** Returns whether there is room for an entry that a peer asked for, or for the first part of a long one. */
-    boolean gives() {
-        return Math.min(settings.payloadsMax() - limiter.sentWithEntries(), planned()) > 1;
+    /** Returns whether a requested entry, or the first fragment of a large one, may be sent. */
+    boolean mayServeEntry() {
+        return Math.min(settings.payloadsMax() - limiter.sentWithEntries(), unreserved()) > 1;
     }
 
-    /** Returns whether another answer without entries may be sent now. */
-    boolean answers() {
+    /** Returns whether another response without entries may be sent. */
+    boolean mayRespond() {
         return limiter.sent() < limiter.regularMax();
     }
 
     /**
-     * Returns whether a round of gossip may begin. It may not after half of the limit, so that agents that ask in the
-     * meantime are answered.
+     * Returns whether a gossip round may start. None starts beyond half of the limit, which leaves capacity for
+     * responses.
      */
-    boolean rounds() {
-        return common() > 0;
+    boolean mayStartRound() {
+        return redundant() > 0;
     }
 
-    /** Returns how long it is until the next interval. */
+    /** Returns the time until the next interval. */
     long restNanos() {
         return limiter.restNanos();
     }

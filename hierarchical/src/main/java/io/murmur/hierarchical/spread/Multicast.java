@@ -24,21 +24,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries updates along the tree. A writer gives its update to nodes of the unit above it. These give it to some nodes
- * of every group of the highest unit, these to theirs, and so on down to the members. No agent sends more than its
- * share, and no single agent is needed. Every job is answered, and sent again if not. An agent runs each job once.
+ * Multicasts updates along the tree. The writer sends an update to the nodes of its parent unit. They forward it to a
+ * few nodes of every group in the top unit, and so on down to the members. Fan-out is bounded, and no agent is a single
+ * point of failure. Jobs are acknowledged, retransmitted on timeout, and run at most once per agent.
  */
 final class Multicast {
-    private static final int REMEMBERED_MAX = 2_048;
+    private static final int DONE_MAX = 2_048;
     private static final int AWAITED_MAX = 256;
-    /** One part of this many of the limit stays free where more jobs may come in the same interval. */
+    /** Leaves 1/n of the limit free where further jobs may arrive in the same interval. */
     private static final int SPARE_DIVISOR = 10;
     /**
-     * An overloaded node hands its part of the group to so many members, at the cost of one more hop. The nodes of a
-     * group have much to relay, its other members hardly anything.
+     * The fan-out of an overloaded node within its group, at the cost of one more hop. Nodes relay much, and ordinary
+     * members almost nothing.
      */
-    private static final int RELIEF = 4;
-    /** The hops of an entry if it is not known how far it has come. It leaves room for one more. */
+    private static final int OVERLOAD_FANOUT = 4;
+    /** The hop count of an entry whose path is unknown. Allows one more hop. */
     private static final int HOPS_UNKNOWN = 254;
 
     private final AgentContext local;
@@ -48,23 +48,22 @@ final class Multicast {
     private final int timer;
     private final LinkedHashSet<Long> done = new LinkedHashSet<>();
     private final LinkedHashSet<Awaited> awaited = new LinkedHashSet<>();
-    /** Null while there is nothing to send or to wait for. */
+    /** Null while there is nothing to send and no acknowledgement is outstanding. */
     private @Nullable MulticastQueue queue;
-    /** The number of the last job that was sent. */
+    /** The sequence number of the last job sent. */
     private int numbered;
 
     private long turn;
     private long dueNanos = Long.MAX_VALUE;
 
-    /** An entry that was too long to come along with its job. */
+    /** A job that waits for an entry too large to travel with it. */
     private record Awaited(long key, long version, SpreadMessage.Carry carry) {}
 
     /**
-     * The multicast of one agent.
+     * Creates the multicast of one agent.
      *
-     * @param tree what the agent knows of the tree
-     * @param budget what it may send
-     * @param timer the kind of the timers to ask for
+     * @param tree the agent's current view of the tree
+     * @param timer the timer kind to schedule
      */
     Multicast(AgentContext local, SpreadSettings settings, Supplier<KnownTree> tree, Budget budget, int timer) {
         this.local = local;
@@ -74,14 +73,14 @@ final class Multicast {
         this.timer = timer;
     }
 
-    /** Returns whether more entries may be added. */
+    /** Returns whether there is capacity for more entries. */
     boolean ready() {
         return queue == null || queue.size() < settings.waitingMax();
     }
 
-    // --- where an update begins ------------------------------------------------------------------------------------
+    // --- starting a multicast --------------------------------------------------------------------------------------
 
-    /** Spreads an entry that this agent wrote. */
+    /** Multicasts an entry that this agent wrote. */
     void spread(Entry entry) {
         int top = tree.get().top();
         if (top == 0) {
@@ -89,52 +88,49 @@ final class Multicast {
         } else {
             climb(entry, 0, top);
         }
-        plan();
+        schedule();
     }
 
     /**
-     * Spreads an entry that came from an agent of another group. This agent's whole group may lack it. If the other
-     * group is not in the same unit, the whole unit may.
+     * Multicasts an entry that arrived from another group outside a multicast. This agent's entire group may lack it,
+     * or its entire unit if the sender is in another.
      */
     void found(Entry entry, int hops, long group) {
         Directory unit = tree.get().directory(1);
         if (unit != null && unit.find(group) != null) {
-            tellGroup(entry, hops, 0);
+            sendToGroup(entry, hops, 0);
         } else if (tree.get().top() > 0) {
             climb(entry, hops, 1);
         }
-        plan();
+        schedule();
     }
 
     /**
-     * Gives an entry to nodes of the unit above. If there is only one unit, the nodes of this agent's group know all of
-     * it, and share the work.
+     * Sends an entry to the nodes of the parent unit. If there is only one unit, this group's nodes have its directory
+     * and share the work instead.
      */
     private void climb(Entry entry, int hops, int level) {
         if (tree.get().top() == 1) {
-            tellGroup(entry, hops, 1);
+            sendToGroup(entry, hops, 1);
             return;
         }
         Descriptor unit = tree.get().unit(1);
         int starters =
                 unit == null ? 0 : Math.min(settings.starters(), unit.nodes().size());
         for (int i = 0; i < starters; i++) {
-            tell(entry, hops, unit, i, new SpreadMessage.Carry(0, new Job(level, i, starters), 0, 0));
+            sendToNode(entry, hops, unit, i, new SpreadMessage.Carry(0, new Job(level, i, starters), 0, 0));
         }
-        tellGroup(entry, hops, 0);
+        sendToGroup(entry, hops, 0);
     }
 
-    /**
-     * Gives an entry to the nodes of this agent's group, each with its share of the group. At level 1 each also gets
-     * its share of the unit.
-     */
-    private void tellGroup(Entry entry, int hops, int level) {
+    /** Sends an entry to this group's nodes, each with its share of the group and, at level 1, of the unit. */
+    private void sendToGroup(Entry entry, int hops, int level) {
         Descriptor group = tree.get().unit(0);
         int copies =
                 group == null ? 0 : Math.min(settings.copies(), group.nodes().size());
         for (int i = 0; i < copies; i++) {
             int share = level == 0 ? 0 : i;
-            tell(
+            sendToNode(
                     entry,
                     hops,
                     group,
@@ -143,13 +139,13 @@ final class Multicast {
         }
     }
 
-    private void tell(Entry entry, int hops, @Nullable Descriptor group, int node, SpreadMessage.Carry carry) {
+    private void sendToNode(Entry entry, int hops, @Nullable Descriptor group, int node, SpreadMessage.Carry carry) {
         Contact to = group == null ? null : group.node(node);
         if (to == null) {
             return;
         }
         if (to.id() == local.id()) {
-            carryOn(entry, hops, carry);
+            runWithGroupShare(entry, hops, carry);
         } else {
             queue().add(new OutgoingBatch.Target(to, group, carry), entry, hops);
         }
@@ -157,16 +153,16 @@ final class Multicast {
 
     // --- jobs ------------------------------------------------------------------------------------------------------
 
-    /** Takes a job. The entries of its datagram are part of the state by now. */
+    /** Handles a job. The datagram's entries have already been applied. */
     void receive(SpreadMessage.Carry carry, DatagramReader datagram, Reply reply) {
-        queue().answer(new SpreadMessage.Carried(carry.number()), reply);
+        queue().acknowledge(new SpreadMessage.CarryAck(carry.number()), reply);
         int entries = 0;
         for (Message message : datagram.messages()) {
             if (message instanceof Message.Push push) {
                 entries++;
                 Entry held = local.state().get(push.entry().key());
                 if (held != null && held.equals(push.entry())) {
-                    carryOn(held, push.hops(), carry);
+                    runWithGroupShare(held, push.hops(), carry);
                 }
             } else if (message instanceof Message.Offer offer) {
                 entries++;
@@ -174,27 +170,27 @@ final class Multicast {
             }
         }
         local.observe(new SpreadEvent.Carried(datagram.sender(), carry.job().level(), entries));
-        plan();
+        schedule();
     }
 
-    /** Takes the answer to a job. */
-    void answered(SpreadMessage.Carried answer) {
+    /** Handles a job's acknowledgement. */
+    void onAck(SpreadMessage.CarryAck ack) {
         if (queue != null) {
-            queue.answered(answer.number());
+            queue.onAck(ack.number());
             release(queue);
         }
     }
 
-    /** Sends an entry later to a peer that asked for it when there was no room. */
-    void postpone(Entry entry, long asker, Address at) {
-        queue().add(new OutgoingBatch.Target(new Contact(asker, at), null, null), entry, HOPS_UNKNOWN);
-        plan();
+    /** Queues an entry that a peer requested while the budget was exhausted. */
+    void postpone(Entry entry, long requester, Address at) {
+        queue().add(new OutgoingBatch.Target(new Contact(requester, at), null, null), entry, HOPS_UNKNOWN);
+        schedule();
     }
 
     private void await(Message.Offer offer, SpreadMessage.Carry carry) {
         Entry held = held(offer.key());
         if (held != null && held.version() == offer.version()) {
-            carryOn(held, HOPS_UNKNOWN, carry);
+            runWithGroupShare(held, HOPS_UNKNOWN, carry);
         } else {
             awaited.add(new Awaited(offer.key(), offer.version(), carry));
             trim(awaited, AWAITED_MAX);
@@ -211,26 +207,25 @@ final class Multicast {
         return found[0];
     }
 
-    /** Takes an entry that jobs may have waited for. Returns whether some did. */
+    /** Runs the jobs that were waiting for an entry. Returns whether there were any. */
     boolean arrived(Entry entry, int hops) {
         if (awaited.isEmpty()) {
             return false;
         }
-        boolean begun = false;
-        for (Iterator<Awaited> all = awaited.iterator();
-                all.hasNext(); ) {
+        boolean started = false;
+        for (Iterator<Awaited> all = awaited.iterator(); all.hasNext(); ) {
             Awaited each = all.next();
             if (each.key() == entry.key().prefix() && each.version() == entry.version()) {
                 all.remove();
-                carryOn(entry, hops, each.carry());
-                begun = true;
+                runWithGroupShare(entry, hops, each.carry());
+                started = true;
             }
         }
-        plan();
-        return begun;
+        schedule();
+        return started;
     }
 
-    private void carryOn(Entry entry, int hops, SpreadMessage.Carry carry) {
+    private void runWithGroupShare(Entry entry, int hops, SpreadMessage.Carry carry) {
         Job job = carry.job();
         run(entry, hops, job);
         if (carry.copies() > 0 && job.level() > 0) {
@@ -239,10 +234,10 @@ final class Multicast {
     }
 
     private void run(Entry entry, int hops, Job job) {
-        if (!done.add(SplitMix64.next(entry.hash().prefix() ^ job.mark()))) {
+        if (!done.add(SplitMix64.next(entry.hash().prefix() ^ job.fingerprint()))) {
             return;
         }
-        trim(done, REMEMBERED_MAX);
+        trim(done, DONE_MAX);
         if (job.level() == 0) {
             members(entry, hops, job);
             return;
@@ -251,7 +246,7 @@ final class Multicast {
         if (directory != null && directory.size() > 0) {
             groups(entry, hops, job, new Positions(directory, settings, entry));
         } else {
-            pass(entry, hops, job);
+            delegate(entry, hops, job);
         }
     }
 
@@ -263,17 +258,17 @@ final class Multicast {
         }
     }
 
-    /** Passes a job on whose unit this agent does not know, to a node in between that knows more. */
-    private void pass(Entry entry, int hops, Job job) {
+    /** Forwards a job whose directory this agent lacks to a node of the highest unit whose directory it has. */
+    private void delegate(Entry entry, int hops, Job job) {
         Descriptor above = tree.get().unit(tree.get().directories().size());
         if (above != null && above.level() > 1 && !above.nodes().isEmpty() && above.numberOf(local.id()) < 0) {
             int node = job.base() % above.nodes().size();
-            tell(entry, hops, above, node, new SpreadMessage.Carry(0, job, 0, 0));
+            sendToNode(entry, hops, above, node, new SpreadMessage.Carry(0, job, 0, 0));
         }
     }
 
     private void groups(Entry entry, int hops, Job job, Positions positions) {
-        int children = children(job.level());
+        int children = fanout(job.level());
         for (int child = 0; child < children; child++) {
             int position = job.position(child);
             if (position >= positions.count()) {
@@ -289,24 +284,23 @@ final class Multicast {
                 if (at.id() == local.id()) {
                     share(entry, hops, carry, positions.group(position), share.base() < positions.count());
                 } else {
-                    tell(entry, hops, positions.group(position), positions.node(position), carry);
+                    sendToNode(entry, hops, positions.group(position), positions.node(position), carry);
                 }
             }
         }
     }
 
     /**
-     * Returns to how many agents a job is dealt out. Below the top, a relay may get a job for a higher unit in the same
-     * interval, and leaves room for that.
+     * Returns the fan-out of a job. Below the top, a relay leaves capacity for a higher-level job in the same interval.
      */
-    private int children(int level) {
-        int most = settings.payloadsMax();
-        return level < tree.get().top() ? most - most / SPARE_DIVISOR : most;
+    private int fanout(int level) {
+        int max = settings.payloadsMax();
+        return level < tree.get().top() ? max - max / SPARE_DIVISOR : max;
     }
 
     /**
-     * Carries out a position that this agent itself stands at. It covers its own group, and hands the rest of the job
-     * to another node of the group, since it has enough to do.
+     * Handles a position that maps to this agent. It covers its own group, and delegates the rest of the job to another
+     * node to balance the load.
      */
     private void share(Entry entry, int hops, SpreadMessage.Carry carry, Descriptor group, boolean more) {
         run(entry, hops, new Job(carry.job().level() - 1, carry.copy(), carry.copies()));
@@ -315,7 +309,7 @@ final class Multicast {
             int own = group.numberOf(local.id());
             int other = (own + Math.max(1, carry.copies())) % nodes;
             int node = other == own ? (other + 1) % nodes : other;
-            tell(entry, hops, group, node, new SpreadMessage.Carry(0, carry.job(), 0, 0));
+            sendToNode(entry, hops, group, node, new SpreadMessage.Carry(0, carry.job(), 0, 0));
         } else if (more) {
             run(entry, hops, carry.job());
         }
@@ -324,7 +318,7 @@ final class Multicast {
     private void members(Entry entry, int hops, Job job) {
         Roster roster = local.roster();
         Descriptor group = tree.get().top() > 0 ? tree.get().unit(0) : null;
-        int children = queue().isBehind() ? RELIEF : settings.payloadsMax();
+        int children = queue().isBehind() ? OVERLOAD_FANOUT : settings.payloadsMax();
         for (int child = 0; child < children; child++) {
             int position = job.position(child);
             if (position >= roster.places()) {
@@ -344,7 +338,7 @@ final class Multicast {
     }
 
     /**
-     * Returns whether this member still has to be told. Nodes of the group are skipped, since they get a copy from
+     * Returns whether a member needs the entry. The group's nodes are skipped, because they receive a copy from
      * outside.
      */
     private boolean needs(Member member, @Nullable Descriptor group) {
@@ -353,16 +347,15 @@ final class Multicast {
                 && (group == null || group.numberOf(member.id()) < 0);
     }
 
-    // --- time ------------------------------------------------------------------------------------------------------
+    // --- timers ----------------------------------------------------------------------------------------------------
 
-    /** Takes a timer. */
     void fire(long firedTurn) {
         if (firedTurn == turn) {
             dueNanos = Long.MAX_VALUE;
             if (queue != null) {
                 queue.send();
             }
-            plan();
+            schedule();
         }
     }
 
@@ -375,12 +368,12 @@ final class Multicast {
 
     private void release(MulticastQueue idle) {
         if (idle.isIdle()) {
-            numbered = idle.numbered();
+            numbered = idle.lastNumber();
             queue = null;
         }
     }
 
-    private void plan() {
+    private void schedule() {
         if (queue != null) {
             release(queue);
         }

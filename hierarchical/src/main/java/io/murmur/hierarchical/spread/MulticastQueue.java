@@ -22,62 +22,62 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent has yet to send along the tree. Batches that reach most agents leave first, and only so many in one
- * interval. Entries for the same agent with the same job share a datagram. A job is sent again until it is answered,
- * first to the same agent and then to other nodes of its group. The time for an answer doubles, since an agent with
- * much to do answers late and must not get more to do for it.
+ * The multicast's send queue. Batches for the highest level go first, within the budget, and entries with the same
+ * target and job share a datagram. A job is retransmitted until acknowledged, first to the same agent and then to other
+ * nodes of its group. Timeouts back off exponentially, so that a slow agent does not attract more load.
  */
 final class MulticastQueue {
     private static final int WAITING_MAX = 1_024;
-    private static final int OWED_MAX = 256;
+    private static final int DEFERRED_ACKS_MAX = 256;
 
     private final AgentContext local;
     private final SpreadSettings settings;
     private final Budget budget;
     private final PriorityQueue<OutgoingBatch> waiting = new PriorityQueue<>();
-    /** How many of these are relayed, so that whole parts of the tree wait for them. */
+    /** How many queued batches are relayed to subtrees. */
     private int relayed;
 
     private final Map<OutgoingBatch.Target, OutgoingBatch> open = new HashMap<>();
-    /** The jobs that wait for an answer, by how often their time has doubled. Each map is in the order of time. */
-    private final List<LinkedHashMap<Integer, OutgoingBatch>> unanswered;
+    /** Unacknowledged jobs, indexed by backoff exponent. Each map is ordered by send time. */
+    private final List<LinkedHashMap<Integer, OutgoingBatch>> unacknowledged;
 
-    private final LinkedHashMap<Address, List<Bytes>> owed = new LinkedHashMap<>();
+    private final LinkedHashMap<Address, List<Bytes>> deferredAcks = new LinkedHashMap<>();
     private int number;
     private long sequence;
     private boolean behind;
 
     /**
-     * Begins empty.
+     * Starts empty.
      *
-     * @param numbered the number of the last job that this agent sent
+     * @param numbered the sequence number of the last job that this agent sent
      */
     MulticastQueue(AgentContext local, SpreadSettings settings, Budget budget, int numbered) {
         this.number = numbered;
         this.local = local;
         this.settings = settings;
         this.budget = budget;
-        this.unanswered = IntStream.range(0, settings.attemptsMax())
+        this.unacknowledged = IntStream.range(0, settings.attemptsMax())
                 .mapToObj(attempt -> new LinkedHashMap<Integer, OutgoingBatch>())
                 .toList();
     }
 
-    /** Returns whether there is nothing to send, to answer or to wait for. */
+    /** Returns whether there is nothing to send and no acknowledgement is outstanding. */
     boolean isIdle() {
-        return waiting.isEmpty() && owed.isEmpty() && unanswered.stream().allMatch(Map::isEmpty);
+        return waiting.isEmpty()
+                && deferredAcks.isEmpty()
+                && unacknowledged.stream().allMatch(Map::isEmpty);
     }
 
-    /** Returns the number of the last job that was sent. */
-    int numbered() {
+    int lastNumber() {
         return number;
     }
 
-    /** Returns how many batches wait. */
+    /** Returns the number of queued batches. */
     int size() {
         return waiting.size();
     }
 
-    /** Returns whether some batches found no room at the last attempt to send. */
+    /** Returns whether the last flush left batches queued. */
     boolean isBehind() {
         return behind;
     }
@@ -94,56 +94,57 @@ final class MulticastQueue {
             batch = new OutgoingBatch(target, ++sequence);
             batch.add(load);
             open.put(target, batch);
-            await(batch);
-            tellBudget();
+            enqueue(batch);
+            updateBudget();
         }
     }
 
     /**
-     * Answers a job, in the reply at hand if there is room. Otherwise the answer waits, and leaves together with others
-     * for the same peer.
+     * Acknowledges a job, in the current reply if the budget allows. Otherwise the acknowledgement is deferred and
+     * batched with others for the same peer.
      */
-    void answer(SpreadMessage.Carried answer, Reply reply) {
-        Bytes body = SpreadCodec.write(answer);
-        if (budget.answers()) {
+    void acknowledge(SpreadMessage.CarryAck ack, Reply reply) {
+        Bytes body = SpreadCodec.write(ack);
+        if (budget.mayRespond()) {
             reply.say(new Message.Extension(body));
-        } else if (owed.size() < OWED_MAX) { // a peer without an answer sends the job again
-            owed.computeIfAbsent(reply.to(), nobody -> new ArrayList<>(1)).add(body);
+        } else if (deferredAcks.size() < DEFERRED_ACKS_MAX) { // if it is dropped, the peer retransmits
+            deferredAcks.computeIfAbsent(reply.to(), _ -> new ArrayList<>(1)).add(body);
         }
     }
 
-    /** Sends what may leave now. */
+    /** Sends as much as the budget allows. */
     void send() {
         long now = local.nowNanos();
-        settle();
-        again(now);
-        while (mayLeave(waiting.peek())) {
+        sendDeferredAcks();
+        requeueTimedOut(now);
+        while (maySend(waiting.peek())) {
             OutgoingBatch batch = waiting.remove();
             relayed -= batch.isRelayed() ? 1 : 0;
             open.remove(batch.target, batch);
             send(batch, now);
         }
         behind = !waiting.isEmpty();
-        tellBudget();
+        updateBudget();
     }
 
-    private boolean mayLeave(@Nullable OutgoingBatch first) {
+    private boolean maySend(@Nullable OutgoingBatch first) {
         return first != null && budget.payloads(first.isRelayed()) > 0;
     }
 
-    private void await(OutgoingBatch batch) {
+    private void enqueue(OutgoingBatch batch) {
         waiting.add(batch);
         relayed += batch.isRelayed() ? 1 : 0;
     }
 
-    private void tellBudget() {
+    private void updateBudget() {
         budget.waiting(waiting.size(), relayed);
     }
 
-    /** Sends the answers that waited. */
-    private void settle() {
-        for (Iterator<Map.Entry<Address, List<Bytes>>> all = owed.entrySet().iterator();
-                all.hasNext() && budget.answers(); ) {
+    /** Sends the deferred acknowledgements. */
+    private void sendDeferredAcks() {
+        for (Iterator<Map.Entry<Address, List<Bytes>>> all =
+                        deferredAcks.entrySet().iterator();
+                all.hasNext() && budget.mayRespond(); ) {
             Map.Entry<Address, List<Bytes>> each = all.next();
             all.remove();
             DatagramWriter datagram = local.open(each.getKey());
@@ -164,7 +165,7 @@ final class MulticastQueue {
         for (OutgoingBatch.Load load : batch.loads()) {
             Entry entry = load.entry();
             if (carry == null && !OutgoingBatch.fits(entry)) {
-                // an offer would be answered by a question that finds no room either
+                // an offer would only trigger another request that exceeds the budget
                 datagram.write(Fragments.first(entry, null));
             } else if (!OutgoingBatch.fits(entry) || !datagram.push(load.hops() + 1, entry, load.context())) {
                 datagram.offer(entry.key().prefix(), entry.version(), entry.owner());
@@ -173,19 +174,19 @@ final class MulticastQueue {
         batch.attempts++;
         batch.sentNanos = now;
         if (carry != null) {
-            unanswered.get(batch.doublings()).put(batch.number, batch);
+            unacknowledged.get(batch.doublings()).put(batch.number, batch);
         }
         local.send(to.address(), datagram);
     }
 
-    /** Queues jobs again that were not answered in time. They go before batches that came later. */
-    private void again(long now) {
-        for (LinkedHashMap<Integer, OutgoingBatch> alike : unanswered) {
-            again(alike.values().iterator(), now);
+    /** Requeues jobs that have timed out, ahead of newer batches. */
+    private void requeueTimedOut(long now) {
+        for (LinkedHashMap<Integer, OutgoingBatch> sameBackoff : unacknowledged) {
+            requeueTimedOut(sameBackoff.values().iterator(), now);
         }
     }
 
-    private void again(Iterator<OutgoingBatch> oldestFirst, long now) {
+    private void requeueTimedOut(Iterator<OutgoingBatch> oldestFirst, long now) {
         while (oldestFirst.hasNext()) {
             OutgoingBatch batch = oldestFirst.next();
             if (now < dueNanos(batch)) {
@@ -193,7 +194,7 @@ final class MulticastQueue {
             }
             oldestFirst.remove();
             if (batch.attempts < settings.attemptsMax()) {
-                await(batch);
+                enqueue(batch);
             } else {
                 local.observe(new SpreadEvent.Abandoned(
                         batch.target.to().id(), batch.loads().size()));
@@ -206,32 +207,31 @@ final class MulticastQueue {
     }
 
     /**
-     * Takes the answer to a job. It may be the answer to any attempt, and may come while the job waits to be sent
-     * again.
+     * Handles an acknowledgement. It may be for any attempt, and may arrive while the job is queued for retransmission.
      */
-    void answered(int answer) {
+    void onAck(int acked) {
         boolean awaited = false;
-        for (LinkedHashMap<Integer, OutgoingBatch> alike : unanswered) {
-            awaited |= alike.remove(answer) != null;
+        for (LinkedHashMap<Integer, OutgoingBatch> sameBackoff : unacknowledged) {
+            awaited |= sameBackoff.remove(acked) != null;
         }
-        if (!awaited && waiting.removeIf(batch -> batch.attempts > 0 && batch.number == answer)) {
+        if (!awaited && waiting.removeIf(batch -> batch.attempts > 0 && batch.number == acked)) {
             relayed = (int) waiting.stream().filter(OutgoingBatch::isRelayed).count();
-            tellBudget();
+            updateBudget();
         }
     }
 
-    /** Returns how long it is until there is something to do, or {@link Long#MAX_VALUE} for never. */
+    /** Returns the time until there is work, or {@link Long#MAX_VALUE} for never. */
     long delayNanos() {
-        if (mayLeave(waiting.peek()) || (!owed.isEmpty() && budget.answers())) {
+        if (maySend(waiting.peek()) || (!deferredAcks.isEmpty() && budget.mayRespond())) {
             return 0;
         }
-        if (!waiting.isEmpty() || !owed.isEmpty()) {
+        if (!waiting.isEmpty() || !deferredAcks.isEmpty()) {
             return budget.restNanos();
         }
         long delay = Long.MAX_VALUE;
-        for (LinkedHashMap<Integer, OutgoingBatch> alike : unanswered) {
-            if (!alike.isEmpty()) {
-                long due = dueNanos(alike.firstEntry().getValue());
+        for (LinkedHashMap<Integer, OutgoingBatch> sameBackoff : unacknowledged) {
+            if (!sameBackoff.isEmpty()) {
+                long due = dueNanos(sameBackoff.firstEntry().getValue());
                 delay = Math.min(delay, Math.max(0, due - local.nowNanos()));
             }
         }

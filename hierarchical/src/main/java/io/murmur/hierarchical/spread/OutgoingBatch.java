@@ -11,36 +11,30 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Entries for one agent, and the job that they bring along. Batches with the wider job leave first, and then those that
- * came first.
- */
+/** The entries for one agent, with their job. Ordered by descending job level, then by age. */
 final class OutgoingBatch implements Comparable<OutgoingBatch> {
-    /** The room for entries that a datagram has beside a job, in bytes. */
-    private static final int ROOM = 1_000;
+    /** The bytes available for entries in a datagram with a job. */
+    private static final int CAPACITY_BYTES = 1_000;
 
     final Target target;
     private final List<Load> loads = new ArrayList<>(1);
     private final long sequence;
     private int bytes;
-    /** The number of the job, which stays at every attempt. */
+    /** The job's sequence number, the same for every attempt. */
     int number;
 
     int attempts;
     long sentNanos;
 
     /**
-     * Where a batch goes, and with what job.
+     * The destination and job of a batch.
      *
-     * @param to the agent
-     * @param group the group that the agent stands for, if another node of it would do as well; else null
-     * @param carry the job; null for the last hop, which needs none
+     * @param to the preferred recipient
+     * @param group the group whose other nodes can replace the recipient, or null
+     * @param carry the job; null for the last hop
      */
     record Target(Contact to, @Nullable Descriptor group, SpreadMessage.@Nullable Carry carry) {
-        /**
-         * Returns the agent to try at an attempt: the one that is meant twice, and then other nodes of its group in
-         * turn.
-         */
+        /** Returns the recipient of an attempt: the preferred one twice, then the group's other nodes in turn. */
         Contact at(int attempt) {
             if (group == null || attempt < 2) {
                 return to;
@@ -51,8 +45,8 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
         }
 
         /**
-         * Returns the distance to the next node to try. It skips nodes that have a copy of their own to pass on, if
-         * there are others.
+         * Returns the offset to the next node to try. Skips nodes that have their own copy to forward, if there are
+         * others.
          */
         private int stride() {
             int copies = carry == null ? 0 : carry.copies();
@@ -60,11 +54,11 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
         }
     }
 
-    /** An entry, how far it has come, and the context of its creation, which travels with it. */
+    /** An entry with its hop count and trace context. */
     record Load(Entry entry, int hops, @Nullable CreationContext context) {
-        /** Returns a load. The context is left out if there would be no room for it. */
+        /** Omits the context if it would not fit. */
         static Load of(Entry entry, int hops, @Nullable CreationContext context) {
-            boolean fits = DatagramWriter.pushBytes(entry, context) <= ROOM;
+            boolean fits = DatagramWriter.pushBytes(entry, context) <= CAPACITY_BYTES;
             return new Load(entry, hops, fits ? context : null);
         }
     }
@@ -80,14 +74,14 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
     }
 
     /**
-     * Returns how often the time for an answer has doubled. It doubles at each attempt. A job that other groups of the
-     * receiver's unit wait for doubles only from the third attempt on, since it then goes to another node.
+     * Returns the backoff exponent. The timeout doubles with each attempt. Above level 1, where other groups depend on
+     * the job, it doubles only from the third attempt, which goes to another node.
      */
     int doublings() {
         return Math.max(0, attempts - (level() > 1 ? 2 : 1));
     }
 
-    /** Returns whether the batch is for more than one agent of the receiver's group. */
+    /** Returns whether the job covers more than the recipient's own group. */
     boolean isRelayed() {
         return level() > 0;
     }
@@ -102,10 +96,10 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
         return loads;
     }
 
-    /** Adds an entry, if there is room. There always is for the first one. */
+    /** Adds an entry if it fits. The first one always does. */
     boolean add(Load load) {
-        int needed = Math.min(DatagramWriter.pushBytes(load.entry(), load.context()), ROOM);
-        if (!loads.isEmpty() && bytes + needed > ROOM) {
+        int needed = Math.min(DatagramWriter.pushBytes(load.entry(), load.context()), CAPACITY_BYTES);
+        if (!loads.isEmpty() && bytes + needed > CAPACITY_BYTES) {
             return false;
         }
         loads.add(load);
@@ -113,8 +107,8 @@ final class OutgoingBatch implements Comparable<OutgoingBatch> {
         return true;
     }
 
-    /** Returns whether an entry fits whole beside a job. Longer ones are offered. */
+    /** Returns whether an entry fits into a datagram with a job. Larger entries are offered instead. */
     static boolean fits(Entry entry) {
-        return DatagramWriter.pushBytes(entry) <= ROOM;
+        return DatagramWriter.pushBytes(entry) <= CAPACITY_BYTES;
     }
 }

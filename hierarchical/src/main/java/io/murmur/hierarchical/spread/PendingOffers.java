@@ -13,27 +13,27 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Offers of entries that this agent lacks. If an entry does not come in the time that an answer takes, the agent asks
- * again, as soon as it has room: first the members that it has not asked, and those that it asked once more. Nobody may
- * offer the entry a second time. If there are too many offers, new ones are ignored.
+ * Tracks offers of entries that this agent lacks, because an offer may never be repeated. If an entry has not arrived
+ * by the timeout, requests it from the peers that offered it, as the send limit allows. New offers are ignored when the
+ * table is full.
  */
 final class PendingOffers {
     private static final int MAX = 256;
-    /** Members that are remembered for one entry. */
-    private static final int MATES_MAX = 3;
-    /** How often one member is asked for one entry. */
-    private static final int QUESTIONS_MAX = 2;
+    /** The maximum number of peers tracked per entry. */
+    private static final int PEERS_MAX = 3;
+    /** The maximum number of requests per peer and entry. */
+    private static final int REQUESTS_MAX = 2;
 
     private final AgentContext local;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final int timer;
     private List<Offer> open = List.of();
     private long turn;
 
-    /** The offer of one member, and how often the member was asked. */
-    private record Offer(long key, long version, Address mate, int questions, long dueNanos) {
-        Offer asked(long nextNanos) {
-            return new Offer(key, version, mate, questions + 1, nextNanos);
+    /** One peer's offer, and the number of requests sent for it. */
+    private record Offer(long key, long version, Address peer, int requests, long dueNanos) {
+        Offer requested(long nextNanos) {
+            return new Offer(key, version, peer, requests + 1, nextNanos);
         }
 
         boolean isOf(Message.Offer offer) {
@@ -46,35 +46,35 @@ final class PendingOffers {
     }
 
     /**
-     * Begins without offers.
+     * Starts empty.
      *
-     * @param patienceNanos the time that an answer may take
-     * @param timer the kind of the timers to ask for
+     * @param timeoutNanos the request timeout
+     * @param timer the timer kind to schedule
      */
-    PendingOffers(AgentContext local, long patienceNanos, int timer) {
+    PendingOffers(AgentContext local, long timeoutNanos, int timer) {
         this.local = local;
-        this.patienceNanos = patienceNanos;
+        this.timeoutNanos = timeoutNanos;
         this.timer = timer;
     }
 
     /**
-     * Takes an offer.
+     * Records an offer.
      *
-     * @param asked whether the member is asked for the entry now
+     * @param requested whether the caller is already requesting the entry from this peer
      */
-    void add(Message.Offer offer, Address mate, boolean asked) {
+    void add(Message.Offer offer, Address peer, boolean requested) {
         long known = open.stream().filter(each -> each.isOf(offer)).count();
-        if (known >= MATES_MAX || open.size() >= MAX) {
+        if (known >= PEERS_MAX || open.size() >= MAX) {
             return;
         }
         if (open.isEmpty()) {
-            open = new ArrayList<>(MATES_MAX);
-            plan(patienceNanos);
+            open = new ArrayList<>(PEERS_MAX);
+            schedule(timeoutNanos);
         }
-        open.add(new Offer(offer.key(), offer.version(), mate, asked ? 1 : 0, local.nowNanos() + patienceNanos));
+        open.add(new Offer(offer.key(), offer.version(), peer, requested ? 1 : 0, local.nowNanos() + timeoutNanos));
     }
 
-    private void plan(long delayNanos) {
+    private void schedule(long delayNanos) {
         local.schedule(delayNanos, Timer.token(timer, ++turn));
     }
 
@@ -82,7 +82,7 @@ final class PendingOffers {
         return open.isEmpty();
     }
 
-    /** Takes a timer: asks for what has not come. */
+    /** Requests the entries that are overdue. */
     void fire(long firedTurn) {
         if (firedTurn != turn) {
             return;
@@ -93,40 +93,40 @@ final class PendingOffers {
             if (offer.dueNanos > local.nowNanos()) {
                 later.add(offer);
             } else if (lacks(offer)) {
-                due.computeIfAbsent(offer.mate, nobody -> new ArrayList<>(1)).add(offer);
+                due.computeIfAbsent(offer.peer, _ -> new ArrayList<>(1)).add(offer);
             }
         }
-        List<Offer> unasked = new ArrayList<>();
-        due.forEach((mate, offers) -> ask(mate, offers, unasked, later));
-        plan(unasked, later);
+        List<Offer> unsent = new ArrayList<>();
+        due.forEach((peer, offers) -> request(peer, offers, unsent, later));
+        schedule(unsent, later);
     }
 
-    private void plan(List<Offer> unasked, List<Offer> later) {
+    private void schedule(List<Offer> unsent, List<Offer> later) {
         long nextNanos = later.stream().mapToLong(Offer::dueNanos).min().orElse(Long.MAX_VALUE);
-        long delayNanos = unasked.isEmpty() ? Long.MAX_VALUE : local.limiter().restNanos();
-        open = unasked;
+        long delayNanos = unsent.isEmpty() ? Long.MAX_VALUE : local.limiter().restNanos();
+        open = unsent;
         open.addAll(later);
         if (open.isEmpty()) {
             open = List.of();
         } else {
-            plan(Math.min(delayNanos, nextNanos - local.nowNanos()));
+            schedule(Math.min(delayNanos, nextNanos - local.nowNanos()));
         }
     }
 
-    /** Asks a member for as many of its offers as one datagram has room for. */
-    private void ask(Address mate, List<Offer> offers, List<Offer> unasked, List<Offer> later) {
-        DatagramWriter datagram = local.open(mate);
+    /** Requests as many of a peer's offers as fit into one datagram. */
+    private void request(Address peer, List<Offer> offers, List<Offer> unsent, List<Offer> later) {
+        DatagramWriter datagram = local.open(peer);
         int fitting = 0;
         while (fitting < offers.size() && datagram.write(new Message.Want(offers.get(fitting).key, 0))) {
             fitting++;
         }
-        int asked = local.sendRequest(mate, datagram) ? fitting : 0;
-        for (Offer offer : offers.subList(0, asked)) {
-            if (offer.questions + 1 < QUESTIONS_MAX) {
-                later.add(offer.asked(local.nowNanos() + patienceNanos));
+        int requested = local.sendRequest(peer, datagram) ? fitting : 0;
+        for (Offer offer : offers.subList(0, requested)) {
+            if (offer.requests + 1 < REQUESTS_MAX) {
+                later.add(offer.requested(local.nowNanos() + timeoutNanos));
             }
         }
-        unasked.addAll(offers.subList(asked, offers.size()));
+        unsent.addAll(offers.subList(requested, offers.size()));
     }
 
     private boolean lacks(Offer offer) {

@@ -8,27 +8,27 @@ import io.murmur.protocol.state.Entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The positions that a multicast covers in one unit. First comes one copy for every group, then a second one for every
- * group, and so on. Each pass begins at another group. So the copies of one group depend on different relays, and no
- * relay's failure costs a group all its copies.
+ * Maps multicast positions to the nodes of a unit's groups. Each pass over the groups gives every group one more copy,
+ * and starts at a different group. A group's copies therefore travel through different relays, and no single failure
+ * loses all of them.
  *
- * <p>The time slot of the entry shifts the positions. So an agent that relays much for the entries of one slot relays
- * little for those of the next, and the entries of one slot take the same ways, many in a datagram.
+ * <p>The entry's time slot rotates the positions. This spreads the relay load over time, while entries of the same slot
+ * share routes and datagrams.
  */
 final class Positions {
-    /** The least copies that a group above the lowest level gets. */
+    /** The minimum number of copies for a group above level 0. */
     private static final int COPIES_MIN = 3;
-    /** The most copies that a group above the lowest level gets. */
+    /** The maximum number of copies for a group above level 0. */
     private static final int COPIES_MAX = 4;
 
     private final Directory directory;
     private final int count;
-    private final int turn;
+    private final int offset;
 
     Positions(Directory directory, SpreadSettings settings, Entry entry) {
         this.directory = directory;
         this.count = count(directory, settings);
-        this.turn = (int) Long.remainderUnsigned(SplitMix64.next(TimeSlot.of(entry)), count);
+        this.offset = (int) Long.remainderUnsigned(SplitMix64.next(TimeSlot.of(entry)), count);
     }
 
     private static int count(Directory directory, SpreadSettings settings) {
@@ -36,34 +36,32 @@ final class Positions {
         if (directory.level() == 1) {
             return settings.copies() * groups;
         }
-        // as many as the starters reach at once
+        // as many as the starters can reach in one hop
         int reach = settings.starters() * settings.payloadsMax();
         return Math.clamp(reach, COPIES_MIN * groups, COPIES_MAX * groups);
     }
 
-    /** Returns the number of positions. */
     int count() {
         return count;
     }
 
-    /** Returns the group that a position stands for. */
     Descriptor group(int position) {
-        return directory.at(index(place(position)));
+        return directory.at(index(shifted(position)));
     }
 
-    /** Returns which of its group's copies a position is, counted from 0. */
+    /** Returns which of its group's copies a position is, from 0. */
     int copy(int position) {
-        return place(position) / directory.size();
+        return shifted(position) / directory.size();
     }
 
     /**
-     * Returns the number of the node at a position. The nodes of a group of agents divide the group by their numbers,
-     * so there it is the number of the copy. A unit has more nodes than copies, and they take turns.
+     * Returns the node index for a position. At level 0 it equals the copy, because the nodes partition the group by
+     * index. A unit has more nodes than copies, so they rotate.
      */
     int node(int position) {
         int copy = copy(position);
         int nodes = group(position).nodes().size();
-        return directory.level() == 1 || copy >= nodes ? copy : (copy + turn) % nodes;
+        return directory.level() == 1 || copy >= nodes ? copy : (copy + offset) % nodes;
     }
 
     /** Returns the agent at a position, or null if its group has fewer nodes. */
@@ -72,23 +70,23 @@ final class Positions {
         return group(position).node(node(position));
     }
 
-    /** Returns how many copies the group of a position gets. */
+    /** Returns how many copies a position's group receives. */
     int copies(int position) {
         int groups = directory.size();
         int runs = count / groups;
-        int beyond = Math.floorMod(index(place(position)) - runs * rotation(), groups);
+        int beyond = Math.floorMod(index(shifted(position)) - runs * rotation(), groups);
         return Math.min(
                 runs + (beyond < count % groups ? 1 : 0),
                 group(position).nodes().size());
     }
 
-    private int place(int position) {
-        return (position + turn) % count;
+    private int shifted(int position) {
+        return (position + offset) % count;
     }
 
-    private int index(int place) {
+    private int index(int shifted) {
         int groups = directory.size();
-        return (place % groups + place / groups * rotation()) % groups;
+        return (shifted % groups + shifted / groups * rotation()) % groups;
     }
 
     private int rotation() {

@@ -2,29 +2,28 @@ package io.murmur.hierarchical.spread;
 
 import io.murmur.protocol.host.Event;
 
-/** Everything that happens when entries travel along the tree, as an observer learns of it. */
+/** An observable event of the multicast. */
 public sealed interface SpreadEvent extends Event.Extended {
     /**
-     * A datagram brought a job.
+     * A job arrived.
      *
-     * @param from the peer that sent it
-     * @param level of the unit to cover
-     * @param entries how many entries are to be passed on
+     * @param from the sender
+     * @param level the level of the unit to cover
+     * @param entries the number of entries to forward
      */
     record Carried(long from, int level, int entries) implements SpreadEvent {}
 
     /**
-     * A job was given up: nobody answered it at any attempt, or the queue was full. Repair will find the agents that
-     * lack the entries.
+     * A job was dropped, because no attempt was acknowledged or the queue was full. Anti-entropy repairs the gap.
      *
-     * @param to the agent that it was for
-     * @param entries how many entries it had
+     * @param to the intended recipient
+     * @param entries the number of entries in the job
      */
     record Abandoned(long to, int entries) implements SpreadEvent {}
 
-    /** A round of announcements began. */
+    /** A round of announcements was sent. */
     record Announced(int contacts, int entries) implements SpreadEvent {}
 
-    /** A message was refused and changed nothing. */
+    /** A malformed message was rejected. */
     record Refused(long from) implements SpreadEvent {}
 }

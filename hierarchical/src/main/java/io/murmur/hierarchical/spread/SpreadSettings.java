@@ -4,22 +4,21 @@ import io.murmur.protocol.host.Allowance;
 import java.util.List;
 
 /**
- * The settings of dissemination along the tree.
+ * The multicast settings.
  *
- * @param payloadsMax the most datagrams with entries that an agent sends in one interval; 1 or more
- * @param datagramsMax the most datagrams of any kind that it sends in one interval; {@code payloadsMax} or more
- * @param copies how many agents of one group get an update from outside: the leader and the first other nodes; 1..16
- * @param starters the most nodes of the unit above that a writer tells; 1..16
- * @param resendNanos after this time an unanswered job is sent again, and after twice as long each further time; 1 ms
- *     at least. An answer that finds no room in its interval comes in the next one, so this should be at least an
- *     interval
- * @param attemptsMax how often a job is sent; 1..16
- * @param announcements how many members are told of an entry in each of the rounds after it is known
- * @param announcementNanos between two such rounds
- * @param waitingMax how many datagrams with entries may wait to be sent before writers have to wait; 1 or more
- * @param announcedMax how many entries may be announced at a time before writers have to wait; 1 or more
- * @param directMax in a swarm of one group with at most so many peers, a writer tells everyone itself, and gossip does
- *     the rest
+ * @param payloadsMax the limit on datagrams with entries per interval; at least 1
+ * @param datagramsMax the limit on all datagrams per interval; at least {@code payloadsMax}
+ * @param copies how many nodes of a group receive an update from outside, the leader first; 1..16
+ * @param starters the maximum number of parent-unit nodes to which a writer sends an update; 1..16
+ * @param resendNanos the initial retransmission timeout, which doubles on each retry; at least 1 ms. It should be at
+ *     least one interval, because an acknowledgement may be deferred to the next
+ * @param attemptsMax the maximum number of transmissions of a job; 1..16
+ * @param announcements the fan-out of each round of announcements
+ * @param announcementNanos the time between those rounds
+ * @param waitingMax the number of queued payloads at which writes are rejected; at least 1
+ * @param announcedMax the number of concurrent announcements at which writes are rejected; at least 1
+ * @param directMax in a single group with at most this many peers, a writer pushes to all of them directly and gossip
+ *     does the rest
  */
 public record SpreadSettings(
         int payloadsMax,
@@ -37,39 +36,39 @@ public record SpreadSettings(
 
     public SpreadSettings {
         if (payloadsMax < 1 || resendNanos < MILLI || announcementNanos < MILLI) {
-            throw new IllegalArgumentException("payloads and times of dissemination are positive");
+            throw new IllegalArgumentException("payloadsMax must be positive, and multicast intervals at least 1ms");
         }
         if (attemptsMax < 1 || attemptsMax > 16) {
-            throw new IllegalArgumentException(attemptsMax + " attempts: not within 1..16");
+            throw new IllegalArgumentException("attemptsMax must be 1 to 16: " + attemptsMax);
         }
         if (waitingMax < 1 || announcedMax < 1) {
-            throw new IllegalArgumentException("nothing could ever be written");
+            throw new IllegalArgumentException("waitingMax and announcedMax must be positive");
         }
         if (datagramsMax < payloadsMax) {
-            throw new IllegalArgumentException(payloadsMax + " payloads in " + datagramsMax + " datagrams");
+            throw new IllegalArgumentException("payloadsMax " + payloadsMax + " exceeds datagramsMax " + datagramsMax);
         }
         if (copies < 1 || copies > 16 || starters < 1 || starters > 16) {
-            throw new IllegalArgumentException(copies + " copies, " + starters + " starters: not within 1..16");
+            throw new IllegalArgumentException("copies and starters must be 1 to 16: " + copies + ", " + starters);
         }
         announcements = List.copyOf(announcements);
     }
 
     /**
-     * Returns how many datagrams of an interval are kept for elections, which must not wait. It is half of all while a
-     * leader is to be elected: a candidate asks many members at once, through relays that have much else to send.
+     * Returns how many datagrams per interval are reserved for elections. While a group is leaderless this is half of
+     * the limit, because a candidate sends a burst through relays that may be busy.
      *
-     * @param led whether each group of the agent has a leader
+     * @param led whether all of the agent's groups have a leader
      */
     public int urgentMax(boolean led) {
         return led ? (datagramsMax - payloadsMax) / 3 : datagramsMax / 2;
     }
 
-    /** Returns the limit on what an agent sends in one interval. */
+    /** Returns the send limit per interval. */
     public Allowance allowance(long intervalNanos) {
         return new Allowance(datagramsMax, payloadsMax, urgentMax(true), intervalNanos);
     }
 
-    /** Returns these settings with other limits on what an agent sends in an interval. */
+    /** Returns these settings with other send limits. */
     public SpreadSettings withBounds(int payloads, int datagrams) {
         return new SpreadSettings(
                 payloads,
@@ -85,7 +84,7 @@ public record SpreadSettings(
                 directMax);
     }
 
-    /** Returns the settings for a local network. */
+    /** Returns the defaults for a local network. */
     public static SpreadSettings lan() {
         return new SpreadSettings(20, 32, 7, 16, 200 * MILLI, 4, List.of(4, 2), 20 * MILLI, 80, 1_024, 12);
     }

@@ -4,11 +4,11 @@ import io.murmur.protocol.state.Entry;
 import io.murmur.protocol.state.Version;
 
 /**
- * The time at which an entry was written, rounded to about an interval. Entries of one slot take the same ways, so that
- * many of them share a datagram.
+ * An entry's write time, rounded to about one interval. Entries of the same slot take the same routes, so they can
+ * share datagrams.
  */
 final class TimeSlot {
-    /** A slot has 2 to this power milliseconds. */
+    /** The base-2 logarithm of a slot's length in milliseconds. */
     private static final int BITS = 8;
 
     private TimeSlot() {}

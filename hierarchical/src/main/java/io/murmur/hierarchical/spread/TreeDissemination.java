@@ -18,9 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads the entries of the whole swarm, where one agent cannot tell everyone. The multicast carries an entry along
- * the tree, and announcements find the members of each group that it missed. Both share one limit on datagrams. Each
- * part exists only while some entry needs it.
+ * Disseminates swarm-scoped entries when a writer cannot push to every agent. The multicast carries an entry along the
+ * tree, and announcements reach the members that it missed. Both share one send limit, and both are created lazily.
  */
 public final class TreeDissemination implements Dissemination {
     private final AgentContext local;
@@ -31,17 +30,17 @@ public final class TreeDissemination implements Dissemination {
     /** Null while nothing is announced. */
     private @Nullable Announcements announcements;
 
-    /** Null while no offer waits. */
+    /** Null while no offer is pending. */
     private @Nullable PendingOffers offered;
 
-    /** Null until an entry travels along the tree. */
+    /** Null until the first multicast. */
     private @Nullable Multicast multicast;
 
     /**
-     * The dissemination of one agent.
+     * Creates the dissemination of one agent.
      *
-     * @param intervalNanos the gossip interval, within which the agent's datagrams are bounded
-     * @param tree what the agent knows of the tree now
+     * @param intervalNanos the gossip interval, to which the send limit refers
+     * @param tree the agent's current view of the tree
      */
     public TreeDissemination(
             AgentContext local, SpreadSettings settings, long intervalNanos, Supplier<KnownTree> tree) {
@@ -54,20 +53,20 @@ public final class TreeDissemination implements Dissemination {
 
     // --- inputs ----------------------------------------------------------------------------------------------------
 
-    /** Takes a message of the multicast. */
+    /** Handles a multicast message. */
     public void receive(Bytes body, DatagramReader datagram, Reply reply) {
         SpreadMessage message = SpreadCodec.read(body);
         switch (message) {
             case null -> local.observe(new SpreadEvent.Refused(datagram.sender()));
             case SpreadMessage.Carry carry -> multicast().receive(carry, datagram, reply);
-            case SpreadMessage.Carried carried -> multicast().answered(carried);
+            case SpreadMessage.CarryAck carried -> multicast().onAck(carried);
         }
     }
 
-    /** Takes an entry that this agent wrote. Returns whether it is spread here, so that gossip need not. */
+    /** Handles a local write. Returns true if the multicast disseminates it, so that gossip need not. */
     @Override
     public boolean wrote(Entry entry) {
-        if (!directs(entry)) {
+        if (!usesMulticast(entry)) {
             return false;
         }
         multicast().spread(entry);
@@ -76,13 +75,13 @@ public final class TreeDissemination implements Dissemination {
     }
 
     /**
-     * Takes an entry that was news. Returns whether it is spread here, so that gossip need not.
+     * Handles a newly applied remote entry. Returns true if the multicast disseminates it, so that gossip need not.
      *
-     * @param hops how far the entry has come
+     * @param hops the entry's hop count
      */
     @Override
     public boolean applied(Entry entry, int hops, DatagramReader datagram) {
-        if (!directs(entry)) {
+        if (!usesMulticast(entry)) {
             return false;
         }
         announcements().add(entry, Math.max(0, roundsToAll() - hops));
@@ -94,21 +93,21 @@ public final class TreeDissemination implements Dissemination {
     }
 
     /**
-     * Takes the offer of an entry that this agent lacks.
+     * Handles the offer of an entry that this agent lacks.
      *
-     * @param asked whether the member that offers it is asked for it now
+     * @param requested whether the caller is already requesting it from that peer
      */
     @Override
-    public void offered(Message.Offer offer, Address by, boolean asked) {
-        offered().add(offer, by, asked);
+    public void offered(Message.Offer offer, Address by, boolean requested) {
+        offered().add(offer, by, requested);
     }
 
-    /** Takes the timer of the multicast. */
+    /** Handles the multicast timer. */
     public void spread(long turn) {
         multicast().fire(turn);
     }
 
-    /** Takes the timer of the announcements. */
+    /** Handles the announcement timer. */
     public void announce(long turn) {
         if (announcements != null) {
             announcements.fire(turn);
@@ -116,73 +115,67 @@ public final class TreeDissemination implements Dissemination {
         }
     }
 
-    /** Takes the timer of pending offers. */
-    public void askForOffered(long turn) {
+    /** Handles the timer for pending offers. */
+    public void requestOffered(long turn) {
         if (offered != null) {
             offered.fire(turn);
             offered = offered.isEmpty() ? null : offered;
         }
     }
 
-    // --- questions of gossip ---------------------------------------------------------------------------------------
+    // --- queries from gossip ---------------------------------------------------------------------------------------
 
-    /** Returns whether one more entry can be taken. */
+    /** Returns whether there is capacity for another write. */
     @Override
     public boolean takesWrites() {
         return (multicast == null || multicast.ready()) && (announcements == null || announcements.ready());
     }
 
-    /** Returns how long an entry may travel until all agents have it, or 0 if entries do not go along the tree. */
+    /** Returns how long an entry may take to reach all agents, or 0 if the multicast is not in use. */
     @Override
     public long travelNanos() {
         int rounds = roundsToAll() + settings.announcements().size();
-        return directs() ? rounds * intervalNanos : 0;
+        return usesMulticast() ? rounds * intervalNanos : 0;
     }
 
-    /** Returns whether a round of gossip may begin now. */
+    /** Returns whether a gossip round may start now. */
     @Override
     public boolean allowsRound() {
-        return local.group() == 0 || budget.rounds();
+        return local.group() == 0 || budget.mayStartRound();
     }
 
-    /** Returns whether a peer that asks for an entry gets it later, since there is no room for it now. */
+    /** Queues a requested entry if the budget is exhausted. Returns whether it did. */
     @Override
-    public boolean defersEntry(Entry entry, long asker, Address at) {
-        if (local.group() == 0 || budget.gives()) {
+    public boolean defersEntry(Entry entry, long requester, Address at) {
+        if (local.group() == 0 || budget.mayServeEntry()) {
             return false;
         }
-        multicast().postpone(entry, asker, at);
+        multicast().postpone(entry, requester, at);
         return true;
     }
 
-    /** Returns whether some entry is being announced. */
+    /** Returns whether any entry is being announced. */
     @Override
     public boolean isSpreading() {
         return announcements != null;
     }
 
-    /**
-     * Returns whether an entry travels along the tree, or through a group that is too large for its writer to tell
-     * everyone.
-     */
-    private boolean directs(Entry entry) {
-        return entry.scope() == Scope.SWARM && directs();
+    /** Returns whether an entry is multicast: along a tree, or within a group too large for direct push. */
+    private boolean usesMulticast(Entry entry) {
+        return entry.scope() == Scope.SWARM && usesMulticast();
     }
 
-    private boolean directs() {
+    private boolean usesMulticast() {
         return local.group() != 0 && (tree.get().top() > 0 || local.peers() > settings.directMax());
     }
 
-    /**
-     * Returns the number of hops from a writer to the last agent: up the tree and down again. A group without a tree
-     * above it takes two.
-     */
+    /** Returns the hops from a writer to the last agent, up the tree and down again. A single group needs two. */
     private int roundsToAll() {
         int top = tree.get().top();
         return top == 0 ? 2 : top + 3;
     }
 
-    // --- its parts -------------------------------------------------------------------------------------------------
+    // --- components ------------------------------------------------------------------------------------------------
 
     private PendingOffers offered() {
         if (offered == null) {

@@ -10,7 +10,7 @@ import io.murmur.protocol.roster.Address;
 public record Contact(long id, Address address) {
     public Contact {
         if (id == 0) {
-            throw new IllegalArgumentException("no agent has the id 0");
+            throw new IllegalArgumentException("agent id must not be 0");
         }
     }
 }

@@ -7,28 +7,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What others must know of a group: its place in the tree, and its nodes, which speak for it. The group's leader writes
- * it. Of two descriptors of one group the later one counts.
+ * Describes a group to the rest of the tree: its level, its zone and its nodes, the members that represent it. Written
+ * by the group's leader. A later descriptor supersedes an earlier one.
  *
  * @param group the group's id, not 0
  * @param level 0 for a group of agents; the members of a group at level l lead groups at level l-1
  * @param term the term of the leader that wrote it
- * @param number counts the descriptors that this leader wrote in its term
+ * @param number the descriptor's sequence number within that term
  * @param nodes the leader, then its deputies and other members; up to {@value #NODES_MAX}
- * @param zone where most of the agents below it are
+ * @param zone the most common zone of the agents below it
  */
 public record Descriptor(long group, int level, long term, int number, List<Contact> nodes, Zone zone) {
-    /** The most nodes of a group. */
+    /** The maximum number of nodes. */
     public static final int NODES_MAX = 16;
-    /** The most nodes in a brief descriptor. */
+    /** The maximum number of nodes in a brief descriptor. */
     public static final int BRIEF_NODES = 4;
     /** The highest level. */
     public static final int LEVEL_MAX = 7;
 
     public Descriptor {
         if (group == 0 || level < 0 || level > LEVEL_MAX || term < 0 || number < 0 || nodes.size() > NODES_MAX) {
-            throw new IllegalArgumentException(
-                    "no group: " + Long.toHexString(group) + ", level " + level + ", " + nodes.size() + " nodes");
+            throw new IllegalArgumentException("invalid descriptor: group " + Long.toHexString(group) + ", level "
+                    + level + ", " + nodes.size() + " nodes");
         }
         nodes = List.copyOf(nodes);
     }
@@ -39,8 +39,8 @@ public record Descriptor(long group, int level, long term, int number, List<Cont
     }
 
     /**
-     * Returns this descriptor with only its first nodes and without its zone, so that several fit into a datagram. The
-     * whole one counts as later.
+     * Returns this descriptor with only its first nodes and no zone, so that several fit into a datagram. The full
+     * descriptor supersedes it.
      */
     public Descriptor brief() {
         return nodes.size() <= BRIEF_NODES && zone.equals(Zone.NONE)
@@ -53,17 +53,17 @@ public record Descriptor(long group, int level, long term, int number, List<Cont
                         nodes.subList(0, Math.min(nodes.size(), BRIEF_NODES)));
     }
 
-    /** Returns whether this descriptor was written after another one of the same group. */
+    /** Returns whether this descriptor supersedes another of the same group. */
     public boolean isAfter(Descriptor other) {
         return term != other.term ? term > other.term : number > other.number;
     }
 
-    /** Returns the node with a number, or null if there are fewer. The leader has number 0. */
+    /** Returns the node at an index, or null if there is none. The leader is at 0. */
     public @Nullable Contact node(int number) {
         return number >= 0 && number < nodes.size() ? nodes.get(number) : null;
     }
 
-    /** Returns the number of an agent among the nodes, or -1. */
+    /** Returns an agent's index among the nodes, or -1. */
     public int numberOf(long id) {
         for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i).id() == id) {
@@ -78,7 +78,7 @@ public record Descriptor(long group, int level, long term, int number, List<Cont
         return Long.hashCode(fingerprint());
     }
 
-    /** Returns 64 bits that stand for this descriptor in a directory's digest. */
+    /** Returns a 64-bit hash of this descriptor, for indexes and digests. */
     public long fingerprint() {
         long sum = SplitMix64.next(group
                 ^ SplitMix64.next(term ^ SplitMix64.next(number ^ zone.label().hashCode())));

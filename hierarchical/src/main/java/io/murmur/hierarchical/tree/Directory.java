@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The groups of one unit by id, and those that are missing. Immutable. The digest is the sum of the groups'
- * fingerprints, so equal directories have equal digests, and a change updates the digest in constant time.
+ * The descriptors of a unit's groups, sorted by id, and its missing groups. Immutable. The digest is the sum of the
+ * fingerprints, so it is order-independent and updates in constant time.
  */
 public final class Directory {
-    /** The most missing groups that a unit remembers: the latest ones. */
+    /** The maximum number of missing groups; the most recent are retained. */
     public static final int ABSENT_MAX = 48;
 
-    /** The number of missing groups whose last leaders are remembered: the latest ones. */
+    /** How many of the most recent missing groups retain their last leader. */
     public static final int LAST_MAX = 4;
 
     private static final Comparator<Descriptor> BY_GROUP = (a, b) -> Long.compareUnsigned(a.group(), b.group());
@@ -22,7 +22,7 @@ public final class Directory {
     private final int level;
     private final Descriptor[] groups;
     private final List<MissingGroup> absent;
-    /** The sum of the fingerprints of the groups, without the missing ones. */
+    /** The sum of the listed groups' fingerprints. */
     private final long digest;
 
     private Directory(long unit, int level, Descriptor[] groups, List<MissingGroup> absent, long digest) {
@@ -33,12 +33,11 @@ public final class Directory {
         this.digest = digest;
     }
 
-    /** Returns a unit without groups. */
     public static Directory empty(long unit, int level) {
         return new Directory(unit, level, new Descriptor[0], List.of(), 0);
     }
 
-    /** Returns a unit of these groups. Their ids must differ. */
+    /** Returns a directory of these groups, whose ids must be distinct. */
     public static Directory of(long unit, int level, List<Descriptor> groups) {
         List<Descriptor> sorted = new ArrayList<>(groups);
         sorted.sort(BY_GROUP);
@@ -84,7 +83,7 @@ public final class Directory {
         return false;
     }
 
-    /** Returns 64 bits that stand for the whole directory. */
+    /** Returns a 64-bit digest of the listed and missing groups. */
     public long digest() {
         long sum = digest;
         for (MissingGroup absence : absent) {
@@ -93,13 +92,13 @@ public final class Directory {
         return sum;
     }
 
-    /** Returns the missing groups, the one that fell silent first first. */
+    /** Returns the missing groups, oldest first. */
     public List<MissingGroup> absent() {
         return absent;
     }
 
-    /** Returns this directory with other missing groups. If there are too many, the earliest are forgotten. */
-    public Directory lacking(List<MissingGroup> absences) {
+    /** Returns this directory with its missing groups replaced. Drops the oldest beyond the limit. */
+    public Directory withAbsent(List<MissingGroup> absences) {
         List<MissingGroup> latest = new ArrayList<>(absences.size());
         int remembered = 0;
         for (int i = absences.size() - 1; i >= 0 && latest.size() < ABSENT_MAX; i--) {
@@ -110,13 +109,13 @@ public final class Directory {
         return new Directory(unit, level, groups, List.copyOf(latest.reversed()), digest);
     }
 
-    /** Returns this directory with a group moved from the list to the missing ones. */
+    /** Returns this directory with a group moved from listed to missing. */
     public Directory missing(MissingGroup absence) {
         Directory rest = without(absence.group());
         Descriptor known = find(absence.group());
         List<MissingGroup> absences = new ArrayList<>(rest.absent);
         absences.add(known == null ? absence : absence.ledBy(known.node(0)));
-        return rest.lacking(absences);
+        return rest.withAbsent(absences);
     }
 
     private List<MissingGroup> absentBut(long group) {
@@ -125,10 +124,7 @@ public final class Directory {
                 : absent.stream().filter(absence -> absence.group() != group).toList();
     }
 
-    /**
-     * Returns this directory with a descriptor in place of an older one of the same group. The group does not count as
-     * missing.
-     */
+    /** Returns this directory with a descriptor added or replaced. The group ceases to be missing. */
     public Directory with(Descriptor group) {
         List<MissingGroup> others = absentBut(group.group());
         int index = indexOf(group.group());
@@ -146,12 +142,12 @@ public final class Directory {
         return new Directory(unit, level, grown, others, digest + group.fingerprint());
     }
 
-    /** Returns this directory without a group, be it listed or missing. */
+    /** Returns this directory without a group, whether listed or missing. */
     public Directory without(long group) {
         List<MissingGroup> others = absentBut(group);
         int index = indexOf(group);
         if (index < 0) {
-            return others.size() == absent.size() ? this : lacking(others);
+            return others.size() == absent.size() ? this : withAbsent(others);
         }
         Descriptor[] rest = new Descriptor[groups.length - 1];
         System.arraycopy(groups, 0, rest, 0, index);

@@ -3,21 +3,21 @@ package io.murmur.hierarchical.tree;
 import io.murmur.protocol.random.SplitMix64;
 
 /**
- * A share of a multicast: to cover the positions {@code base}, {@code base + step}, {@code base + 2 step} and so on of
- * a unit. An agent that carries it out sends to the first few positions itself, and hands an equal share of the rest to
- * each of them. Together these shares cover exactly the job.
+ * A share of a multicast: the positions {@code base}, {@code base + step}, {@code base + 2 step} and so on of a unit.
+ * An agent runs a job by sending to its first few positions and delegating an equal share of the rest to each. The
+ * shares partition the job.
  *
- * @param level of the unit; at level 0 the positions are the members of a group
+ * @param level the unit's level; at level 0 the positions are a group's members
  * @param base the first position, 0 or more
  * @param step 1 or more
  */
 public record Job(int level, int base, int step) {
-    /** The largest base and step. No unit has positions beyond. */
+    /** The maximum base and step, beyond the last position of any unit. */
     public static final int POSITION_MAX = 1 << 20;
 
     public Job {
         if (level < 0 || level > Descriptor.LEVEL_MAX || base < 0 || step < 1) {
-            throw new IllegalArgumentException("no job: level " + level + ", base " + base + ", step " + step);
+            throw new IllegalArgumentException("invalid job: level " + level + ", base " + base + ", step " + step);
         }
     }
 
@@ -26,13 +26,13 @@ public record Job(int level, int base, int step) {
         return capped((long) base + (long) child * step);
     }
 
-    /** Returns the share of a child, if the job is dealt out to so many children. */
+    /** Returns a child's share when the job is divided among {@code children}. */
     public Job share(int child, int children) {
         return new Job(level, capped(base + ((long) child + children) * step), capped((long) children * step));
     }
 
-    /** Returns 64 bits that stand for this job. */
-    public long mark() {
+    /** Returns a 64-bit hash of this job. */
+    public long fingerprint() {
         return SplitMix64.next(((long) level << 42) ^ ((long) base << 21) ^ step);
     }
 

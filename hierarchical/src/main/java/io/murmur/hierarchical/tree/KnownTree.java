@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that one agent knows of the tree, beside the members of its own group.
+ * One agent's partial view of the tree, apart from its roster.
  *
- * @param chain the agent's group and every unit above it, by level
- * @param directories the directories of units of level 1, 2 and so on, as far up as the agent knows them
+ * @param chain the agent's group and its ancestor units, by level
+ * @param directories the directories of levels 1, 2 and so on, as far up as the agent knows them
  */
 public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
-    /** What an agent without a group knows. */
+    /** The view of an agent without a group. */
     public static final KnownTree NONE = new KnownTree(List.of(), List.of());
 
     public KnownTree {
@@ -20,7 +20,7 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
         directories = List.copyOf(directories);
     }
 
-    /** Returns 64 bits that stand for the groups that the agent is below, from a level up. */
+    /** Returns a 64-bit digest of the chain from a level upwards. */
     public long chainDigest(int from) {
         long digest = chain.size();
         for (int level = from; level < chain.size(); level++) {
@@ -29,7 +29,7 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
         return digest;
     }
 
-    /** Returns 64 bits that stand for the directories of some levels; 0 if there are none. */
+    /** Returns a 64-bit digest of the directories in a range of levels; 0 if the range is empty. */
     public long directoriesDigest(int from, int to) {
         long digest = 0;
         for (int level = from; level <= to; level++) {
@@ -39,7 +39,7 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
         return digest;
     }
 
-    /** Returns this tree with another group at the group's level. The levels above stay as they are. */
+    /** Returns this view with the descriptor at the group's level replaced. Higher levels are unchanged. */
     public KnownTree with(Descriptor group) {
         List<Descriptor> changed = new ArrayList<>(chain);
         if (group.level() < changed.size()) {
@@ -50,13 +50,13 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
         return new KnownTree(changed, directories);
     }
 
-    /** Returns this tree without the units above a level. */
+    /** Returns this view without the units above a level. */
     public KnownTree upTo(int level) {
         int height = Math.min(chain.size(), level + 1);
         return new KnownTree(chain.subList(0, height), directories.subList(0, Math.min(directories.size(), level)));
     }
 
-    /** Returns this tree with the directory of a unit. Those of lower levels must be known. */
+    /** Returns this view with a unit's directory. The directories of lower levels must be present. */
     public KnownTree with(Directory directory) {
         List<Directory> changed = new ArrayList<>(directories);
         if (directory.level() <= changed.size()) {
@@ -67,24 +67,24 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
         return new KnownTree(chain, changed);
     }
 
-    /** Returns this tree with the directories up to a level only. */
+    /** Returns this view without the directories above a level. */
     public KnownTree knowing(int levels) {
         return levels >= directories.size() ? this : new KnownTree(chain, directories.subList(0, levels));
     }
 
-    /** Returns the level of the highest unit; 0 if there is only one group, or none. */
+    /** Returns the level of the top unit; 0 if there is at most one group. */
     public int top() {
         return Math.max(0, chain.size() - 1);
     }
 
-    /** Returns the group or unit of a level that the agent is below, or null above the top. */
+    /** Returns the agent's group or ancestor unit at a level, or null above the top. */
     public @Nullable Descriptor unit(int level) {
         return level < chain.size() ? chain.get(level) : null;
     }
 
     /**
-     * Returns a member of the unit of a level by its id: the leader of one of its groups, or a node of the unit. Null
-     * if the agent knows none.
+     * Finds a member of the unit at a level, among its groups' leaders and its own nodes. Returns null if it is
+     * unknown.
      */
     public @Nullable Contact member(int level, long id) {
         Directory directory = directory(level);
@@ -98,13 +98,13 @@ public record KnownTree(List<Descriptor> chain, List<Directory> directories) {
         return unit == null ? null : unit.node(unit.numberOf(id));
     }
 
-    /** Returns whether a group is above the agent, or in a directory that it knows. */
-    public boolean names(long group) {
+    /** Returns whether a group is in the chain or in a known directory. */
+    public boolean contains(long group) {
         return chain.stream().anyMatch(unit -> unit.group() == group)
                 || directories.stream().anyMatch(directory -> directory.find(group) != null);
     }
 
-    /** Returns the directory of a level from 1 up, or null if the agent does not know it. */
+    /** Returns the directory at a level (1 or higher), or null if it is unknown. */
     public @Nullable Directory directory(int level) {
         return level >= 1 && level <= directories.size() ? directories.get(level - 1) : null;
     }

@@ -6,7 +6,7 @@ import io.murmur.protocol.roster.Zone;
 import java.util.Comparator;
 
 /**
- * Where an agent is, by its zone and then by its address. Neighbours in this order are near each other in the network.
+ * An agent's location, ordered by zone and then by address. Adjacent locations are assumed to be close in the network.
  */
 public record Location(Zone zone, Address address) implements Comparable<Location> {
     private static final Comparator<Location> ORDER =

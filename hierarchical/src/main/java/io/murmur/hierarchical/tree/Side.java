@@ -1,8 +1,7 @@
 package io.murmur.hierarchical.tree;
 
 /**
- * One half of a group that is split. Each agent can tell from its own location which half it is in, even if the leader
- * has not heard of it.
+ * One half of a split. Each agent derives its half from its own location, even if the leader does not know the agent.
  *
  * @param pivot the lowest location of the upper half
  */

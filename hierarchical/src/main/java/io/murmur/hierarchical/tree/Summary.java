@@ -1,37 +1,37 @@
 package io.murmur.hierarchical.tree;
 
 /**
- * What a group's leader says of all agents below it, itself included. Every field is a sum or a minimum, so the
- * summaries of several groups add up to one of them all.
+ * An aggregate over all agents below a group, including its leader. Summaries of disjoint groups combine with
+ * {@link #plus}.
  *
- * @param live members that are alive or suspect, 0 or more
- * @param groups groups of agents, 0 or more
- * @param missing groups and units that are listed but not counted, since their leader has not reported
- * @param root the first 64 bits of the swarm's root that most of the agents hold, as far as the leader can tell
- * @param holders how many of the live agents hold that root, 0..live
- * @param loads the loads of all agents that told theirs, added up in thousandths, 0..1,000 live. The load of an agent
- *     is the share of its limit on datagrams that it used in its last interval
- * @param asOfMillis the time of the oldest observation in it, in milliseconds since the Unix epoch, by the clock of the
- *     agent that made it; {@link Long#MAX_VALUE} if there is none
- * @param absent whether some agent or group may be out of reach and come back
+ * @param live the members that are alive or suspect, 0 or more
+ * @param groups the number of level-0 groups, 0 or more
+ * @param missing the groups and units that are listed but not counted, because their leader has not reported
+ * @param root the first 64 bits of the aggregating leader's swarm root hash
+ * @param holders how many live agents have that root, 0..live
+ * @param loads the sum of the reported loads in thousandths, 0..1,000 live. An agent's load is the fraction of its send
+ *     limit that it used in the last interval
+ * @param asOfMillis the time of the oldest observation, in Unix milliseconds on the observer's clock;
+ *     {@link Long#MAX_VALUE} if there is none
+ * @param absent whether any agent or group is unreachable and may return
  */
 public record Summary(
         int live, int groups, int missing, long root, int holders, int loads, long asOfMillis, boolean absent) {
     /** The summary of no agents. */
     public static final Summary NONE = new Summary(0, 0, 0, 0, 0, 0, Long.MAX_VALUE, false);
 
-    /** The highest load of an agent, in thousandths. */
+    /** The maximum load of one agent, in thousandths. */
     public static final int LOAD_MAX = 1_000;
 
     public Summary {
-        if (!addsUp(live, groups, missing, holders, loads)) {
-            throw new IllegalArgumentException(live + " live, " + holders + " hold the root, " + groups + " groups, "
-                    + missing + " missing, loads " + loads);
+        if (!isValid(live, groups, missing, holders, loads)) {
+            throw new IllegalArgumentException("invalid summary: " + live + " live, " + holders + " holders, " + groups
+                    + " groups, " + missing + " missing, loads " + loads);
         }
     }
 
-    /** Returns whether these numbers can be a summary. */
-    public static boolean addsUp(int live, int groups, int missing, int holders, int loads) {
+    /** Returns whether these values form a valid summary. */
+    public static boolean isValid(int live, int groups, int missing, int holders, int loads) {
         return live >= 0
                 && groups >= 0
                 && missing >= 0
@@ -41,7 +41,7 @@ public record Summary(
                 && loads <= (long) LOAD_MAX * live;
     }
 
-    /** Returns the sum of both. Agents that hold another root than {@code wanted} do not count as holders. */
+    /** Combines two summaries. Only agents with the root {@code wanted} count as holders. */
     public Summary plus(Summary other, long wanted) {
         int both = sum(live, other.live);
         return new Summary(
@@ -60,7 +60,7 @@ public record Summary(
     }
 
     /** Returns this summary with more missing groups. */
-    public Summary lacking(int more) {
+    public Summary plusMissing(int more) {
         return new Summary(live, groups, sum(missing, more), root, holders, loads, asOfMillis, absent || more > 0);
     }
 
@@ -69,8 +69,8 @@ public record Summary(
         return new Summary(live, groups, missing, root, holders, loads, asOfMillis, absent || other);
     }
 
-    /** Returns this summary as an agent with another clock takes it: an observation cannot be from the future. */
-    public Summary by(long nowMillis) {
+    /** Returns this summary with its time clamped to {@code nowMillis}, to allow for clock skew. */
+    public Summary clampedTo(long nowMillis) {
         return new Summary(live, groups, missing, root, holders, loads, Math.min(asOfMillis, nowMillis), absent);
     }
 

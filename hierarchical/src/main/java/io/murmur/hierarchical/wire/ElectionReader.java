@@ -4,15 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads election messages strictly. Each instance reads one message. Reading goes on after a flaw, and the first flaw
- * is the answer.
- */
+/** A strict decoder for one election message. Decoding continues after an error, and the first error is reported. */
 public final class ElectionReader {
     private final byte[] bytes;
     private final int end;
     private int position;
-    private @Nullable ElectionFlaw flaw;
+    private @Nullable DecodeError error;
 
     private ElectionReader(byte[] bytes, int offset, int length) {
         this.bytes = bytes;
@@ -20,37 +17,37 @@ public final class ElectionReader {
         this.end = offset + length;
     }
 
-    /** Reads the message of exactly {@code length} bytes at {@code offset}, which must lie inside the array. */
-    public static Reading read(byte[] bytes, int offset, int length) {
-        return new ElectionReader(bytes, offset, length).reading();
+    /** Decodes exactly {@code length} bytes at {@code offset}. The range must lie within the array. */
+    public static DecodeResult read(byte[] bytes, int offset, int length) {
+        return new ElectionReader(bytes, offset, length).decode();
     }
 
-    private Reading reading() {
+    private DecodeResult decode() {
         if (u8() != ElectionWriter.VERSION) {
-            flawed(ElectionFlaw.VERSION);
+            fail(DecodeError.VERSION);
         }
         ElectionMessage message = message(u8());
         if (position != end) {
-            flawed(ElectionFlaw.SURPLUS);
+            fail(DecodeError.SURPLUS);
         }
-        return flaw != null || message == null
-                ? new Reading.Rejected(flaw == null ? ElectionFlaw.KIND : flaw)
-                : new Reading.Read(message);
+        return error != null || message == null
+                ? new DecodeResult.Rejected(error == null ? DecodeError.KIND : error)
+                : new DecodeResult.Read(message);
     }
 
     private @Nullable ElectionMessage message(int kind) {
         if (kind < ElectionWriter.PRE_VOTE || kind > ElectionWriter.REMOVAL) {
-            flawed(ElectionFlaw.KIND);
+            fail(DecodeError.KIND);
         }
         long group = u64();
         long term = ranged(u64(), 1, ElectionMessage.TERM_MAX);
         return switch (kind) {
             case ElectionWriter.PRE_VOTE ->
                 new ElectionMessage.PreVote(group, term, id(), slice(), i32(), stamp(), priority());
-            case ElectionWriter.PRE_VOTE_ANSWER ->
-                new ElectionMessage.PreVoteAnswer(group, term, i32(), ownTerm(), flag());
+            case ElectionWriter.PRE_VOTE_RESPONSE ->
+                new ElectionMessage.PreVoteResponse(group, term, i32(), ownTerm(), flag());
             case ElectionWriter.VOTE -> new ElectionMessage.Vote(group, term, id(), slice(), stamp());
-            case ElectionWriter.VOTE_ANSWER -> new ElectionMessage.VoteAnswer(group, term, ownTerm(), flag());
+            case ElectionWriter.VOTE_RESPONSE -> new ElectionMessage.VoteAnswer(group, term, ownTerm(), flag());
             case ElectionWriter.HEARTBEAT -> heartbeat(group, term);
             case ElectionWriter.HEARTBEAT_ACK ->
                 new ElectionMessage.HeartbeatAck(group, term, positive(), stamp(), priority());
@@ -71,7 +68,7 @@ public final class ElectionReader {
         Ids deputies = ids(ElectionMessage.DEPUTIES_MAX);
         Electorate electorate = electorate();
         if (deputies.size() > 0 && electorate.members().size() > 0) {
-            flawed(ElectionFlaw.RANGE);
+            fail(DecodeError.RANGE);
         }
         return new ElectionMessage.Heartbeat(
                 group, term, origin, slice, round, leaseNanos, number, deputies, electorate);
@@ -80,21 +77,21 @@ public final class ElectionReader {
     private Electorate electorate() {
         Ids members = ids(Ids.MAX);
         int quorum = u8();
-        if (members.isAscending() && Electorate.decides(members.size(), quorum)) {
+        if (members.isAscending() && Electorate.isValidQuorum(members.size(), quorum)) {
             return new Electorate(members, quorum);
         }
-        flawed(ElectionFlaw.RANGE);
+        fail(DecodeError.RANGE);
         return Electorate.NONE;
     }
 
     private List<ElectionMessage.Ack> acks() {
         int size = (int) ranged(u8(), 1, Slice.SPAN);
         List<ElectionMessage.Ack> acks = new ArrayList<>(size);
-        int least = 0;
+        int min = 0;
         for (int i = 0; i < size; i++) {
-            int place = (int) ranged(u8(), least, Ids.MAX - 1);
-            acks.add(new ElectionMessage.Ack(place, priority(), flag()));
-            least = place + 1;
+            int index = (int) ranged(u8(), min, Ids.MAX - 1);
+            acks.add(new ElectionMessage.Ack(index, priority(), flag()));
+            min = index + 1;
         }
         return List.copyOf(acks);
     }
@@ -106,7 +103,7 @@ public final class ElectionReader {
         if (Slice.isSlice(first, members, lacking)) {
             return new Slice(first, members, lacking);
         }
-        flawed(ElectionFlaw.RANGE);
+        fail(DecodeError.RANGE);
         return Slice.NONE;
     }
 
@@ -133,7 +130,7 @@ public final class ElectionReader {
     private long id() {
         long id = u64();
         if (id == 0) {
-            flawed(ElectionFlaw.RANGE);
+            fail(DecodeError.RANGE);
         }
         return id;
     }
@@ -141,7 +138,7 @@ public final class ElectionReader {
     private Ids ids(int max) {
         int size = (int) ranged(u8(), 0, max);
         if (end - position < 8 * size) {
-            flawed(ElectionFlaw.TRUNCATED);
+            fail(DecodeError.TRUNCATED);
             return Ids.NONE;
         }
         long[] ids = new long[size];
@@ -149,21 +146,21 @@ public final class ElectionReader {
             ids[i] = u64();
         }
         if (!Ids.areDistinct(ids)) {
-            flawed(ElectionFlaw.RANGE);
+            fail(DecodeError.RANGE);
             return Ids.NONE;
         }
         return Ids.of(ids);
     }
 
     /**
-     * Returns the value if it is in its range. Otherwise notes the flaw, and returns the least value, so that reading
-     * can go on.
+     * Returns the value if it is in range. Otherwise records an error and returns {@code min}, so that decoding can
+     * continue.
      */
     private long ranged(long value, long min, long max) {
         if (value >= min && value <= max) {
             return value;
         }
-        flawed(ElectionFlaw.RANGE);
+        fail(DecodeError.RANGE);
         return min;
     }
 
@@ -181,7 +178,7 @@ public final class ElectionReader {
 
     private long number(int size) {
         if (end - position < size) {
-            flawed(ElectionFlaw.TRUNCATED);
+            fail(DecodeError.TRUNCATED);
             return 0;
         }
         long value = 0;
@@ -191,9 +188,9 @@ public final class ElectionReader {
         return value;
     }
 
-    private void flawed(ElectionFlaw found) {
-        if (flaw == null) {
-            flaw = found;
+    private void fail(DecodeError found) {
+        if (error == null) {
+            error = found;
         }
     }
 }

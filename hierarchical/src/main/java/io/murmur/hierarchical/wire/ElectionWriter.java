@@ -3,22 +3,22 @@ package io.murmur.hierarchical.wire;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Writes election messages. */
+/** Encodes election messages. */
 public final class ElectionWriter {
     /** The first byte of every election message. */
     public static final int VERSION = 1;
 
-    /** What a heartbeat takes beside its lists. No other message takes more. */
-    private static final int BESIDE_BYTES = 50;
+    /** The size of a heartbeat without its lists, which is the largest fixed part of any message. */
+    private static final int FIXED_BYTES = 50;
 
     private static final int ACK_BYTES = 3;
-    /** The length of the longest message in bytes: a heartbeat with all members. */
-    public static final int BYTES_MAX = BESIDE_BYTES + 8 * Ids.MAX;
+    /** The maximum message size in bytes: a heartbeat with a full configuration. */
+    public static final int BYTES_MAX = FIXED_BYTES + 8 * Ids.MAX;
 
     static final int PRE_VOTE = 1;
-    static final int PRE_VOTE_ANSWER = 2;
+    static final int PRE_VOTE_RESPONSE = 2;
     static final int VOTE = 3;
-    static final int VOTE_ANSWER = 4;
+    static final int VOTE_RESPONSE = 4;
     static final int HEARTBEAT = 5;
     static final int HEARTBEAT_ACK = 6;
     static final int TRANSFER = 7;
@@ -27,14 +27,14 @@ public final class ElectionWriter {
 
     private ElectionWriter() {}
 
-    /** Returns the message in its only encoding, which has at most {@value #BYTES_MAX} bytes. */
+    /** Returns the message's canonical encoding, at most {@value #BYTES_MAX} bytes. */
     public static byte[] write(ElectionMessage message) {
-        ByteBuffer to = ByteBuffer.allocate(BESIDE_BYTES + listBytes(message));
+        ByteBuffer to = ByteBuffer.allocate(FIXED_BYTES + listBytes(message));
         switch (message) {
-            case ElectionMessage.PreVote ask -> preVote(to, ask);
-            case ElectionMessage.PreVoteAnswer answer -> preVoteAnswer(to, answer);
-            case ElectionMessage.Vote ask -> stamp(circular(to, VOTE, ask), ask.stamp());
-            case ElectionMessage.VoteAnswer answer -> voteAnswer(to, answer);
+            case ElectionMessage.PreVote request -> preVote(to, request);
+            case ElectionMessage.PreVoteResponse response -> preVoteResponse(to, response);
+            case ElectionMessage.Vote request -> stamp(circular(to, VOTE, request), request.stamp());
+            case ElectionMessage.VoteAnswer response -> voteResponse(to, response);
             case ElectionMessage.Heartbeat heartbeat -> heartbeat(to, heartbeat);
             case ElectionMessage.HeartbeatAck ack -> ack(to, ack);
             case ElectionMessage.Transfer transfer ->
@@ -60,24 +60,24 @@ public final class ElectionWriter {
         return to.put((byte) VERSION).put((byte) kind).putLong(message.group()).putLong(message.term());
     }
 
-    private static ByteBuffer circular(ByteBuffer to, int kind, ElectionMessage.Circular message) {
+    private static ByteBuffer circular(ByteBuffer to, int kind, ElectionMessage.Relayable message) {
         Slice slice = message.slice();
         head(to, kind, message).putLong(message.origin()).put((byte) slice.first());
         return to.putShort((short) slice.members()).putShort((short) slice.lacking());
     }
 
-    private static void preVote(ByteBuffer to, ElectionMessage.PreVote ask) {
-        circular(to, PRE_VOTE, ask).putInt(ask.attempt());
-        stamp(to, ask.stamp()).put((byte) ask.priority());
+    private static void preVote(ByteBuffer to, ElectionMessage.PreVote request) {
+        circular(to, PRE_VOTE, request).putInt(request.attempt());
+        stamp(to, request.stamp()).put((byte) request.priority());
     }
 
-    private static void preVoteAnswer(ByteBuffer to, ElectionMessage.PreVoteAnswer answer) {
-        head(to, PRE_VOTE_ANSWER, answer).putInt(answer.attempt());
-        to.putLong(answer.ownTerm()).put(flag(answer.granted()));
+    private static void preVoteResponse(ByteBuffer to, ElectionMessage.PreVoteResponse response) {
+        head(to, PRE_VOTE_RESPONSE, response).putInt(response.attempt());
+        to.putLong(response.ownTerm()).put(flag(response.granted()));
     }
 
-    private static void voteAnswer(ByteBuffer to, ElectionMessage.VoteAnswer answer) {
-        head(to, VOTE_ANSWER, answer).putLong(answer.ownTerm()).put(flag(answer.granted()));
+    private static void voteResponse(ByteBuffer to, ElectionMessage.VoteAnswer response) {
+        head(to, VOTE_RESPONSE, response).putLong(response.ownTerm()).put(flag(response.granted()));
     }
 
     private static void heartbeat(ByteBuffer to, ElectionMessage.Heartbeat heartbeat) {
@@ -97,7 +97,7 @@ public final class ElectionWriter {
         head(to, HEARTBEAT_ACKS, acks).putInt(acks.round()).putInt(acks.number());
         to.put((byte) acks.acks().size());
         for (ElectionMessage.Ack ack : acks.acks()) {
-            to.put((byte) ack.place()).put((byte) ack.priority()).put(flag(ack.holds()));
+            to.put((byte) ack.index()).put((byte) ack.priority()).put(flag(ack.holds()));
         }
     }
 

@@ -3,9 +3,9 @@ package io.murmur.hierarchical.wire;
 import java.util.Arrays;
 
 /**
- * The members with a vote, and the size of a quorum. Normally a quorum is a majority. It is larger after several
- * members have changed at once, so that every quorum shares a member with every quorum of the configuration before.
- * Quorums of any size are safe as long as they intersect (Howard, Malkhi and Spiegelman 2016, section 3).
+ * The voters and the quorum size. A quorum is normally a majority. It is larger after several members change at once,
+ * so that it intersects every quorum of the previous configuration. Quorums of any size are safe as long as they
+ * intersect (Howard, Malkhi and Spiegelman 2016, section 3).
  *
  * @param members in ascending order
  * @param quorum more than half of the members, and at most all; 0 if there are no members
@@ -15,25 +15,24 @@ public record Electorate(Ids members, int quorum) {
     public static final Electorate NONE = new Electorate(Ids.NONE, 0);
 
     /**
-     * If several members may change at once, a quorum stays at two thirds of the members or less, so that a third of
-     * them may fail.
+     * A change of several members keeps the quorum within this many thirds of the members, so that one third may fail.
      */
-    private static final int TOLERANT_OF_THREE = 2;
+    private static final int QUORUM_THIRDS_MAX = 2;
 
     public Electorate {
-        if (!decides(members.size(), quorum)) {
-            throw new IllegalArgumentException(quorum + " of " + members.size() + " members decide nothing");
+        if (!isValidQuorum(members.size(), quorum)) {
+            throw new IllegalArgumentException("invalid quorum: " + quorum + " of " + members.size() + " members");
         }
     }
 
-    /** Returns an electorate in which a majority is a quorum. */
+    /** Returns an electorate with a majority quorum. */
     public static Electorate of(Ids members) {
         Ids sorted = members.sorted();
         return sorted.size() == 0 ? NONE : new Electorate(sorted, majority(sorted.size()));
     }
 
-    /** Returns whether so many members can be a quorum. */
-    public static boolean decides(int members, int quorum) {
+    /** Returns whether a quorum size is valid for a number of members. */
+    public static boolean isValidQuorum(int members, int quorum) {
         return members == 0 ? quorum == 0 : quorum >= majority(members) && quorum <= members;
     }
 
@@ -42,27 +41,27 @@ public record Electorate(Ids members, int quorum) {
     }
 
     /**
-     * Returns the next electorate on the way to the members that are wanted, or an equal one if nothing is left to
-     * change. One member can always change. Several can change if the new quorum is neither too large for failures nor
-     * larger than {@code heard}.
+     * Returns the next electorate on the way to {@code wanted}, or an equal one if there is nothing to change. One
+     * member can always change. Several can if the new quorum still tolerates failures and does not exceed
+     * {@code responsive}.
      *
-     * @param keeping a member that is never removed
-     * @param heard how many members are known to answer
+     * @param leader a member that is never removed
+     * @param responsive the number of members known to be responsive
      */
-    public Electorate towards(Ids wanted, long keeping, int heard) {
+    public Electorate towards(Ids wanted, long leader, int responsive) {
         long[] kept = members.toArray();
         int size = kept.length;
         for (int i = kept.length - 1; i >= 0; i--) {
-            boolean goes = kept[i] != keeping && !wanted.contains(kept[i]);
-            if (goes && tolerates(size - 1, 0)) {
+            boolean removable = kept[i] != leader && !wanted.contains(kept[i]);
+            if (removable && tolerates(size - 1, 0)) {
                 System.arraycopy(kept, i + 1, kept, i, --size - i);
             }
         }
         long[] next = Arrays.copyOf(kept, Ids.MAX);
         int added = 0;
         for (int i = 0; i < wanted.size() && size < Ids.MAX; i++) {
-            boolean bearable = added == 0 || quorum(size + 1, added + 1) <= heard;
-            if (!members.contains(wanted.at(i)) && bearable && tolerates(size + 1, added + 1)) {
+            boolean attainable = added == 0 || quorum(size + 1, added + 1) <= responsive;
+            if (!members.contains(wanted.at(i)) && attainable && tolerates(size + 1, added + 1)) {
                 next[size++] = wanted.at(i);
                 added++;
             }
@@ -71,13 +70,12 @@ public record Electorate(Ids members, int quorum) {
     }
 
     private boolean tolerates(int size, int added) {
-        return quorum(size, added) <= Math.max(majority(size), size * TOLERANT_OF_THREE / 3);
+        return quorum(size, added) <= Math.max(majority(size), size * QUORUM_THIRDS_MAX / 3);
     }
 
     /**
-     * Returns the quorum of the next electorate. Let q be the present quorum of n members. A quorum of the next
-     * electorate has to include at least n - q + 1 of the present members, and in the worst case also all members that
-     * are added.
+     * Returns the next quorum size. If the current quorum is q of n, the next must include at least n - q + 1 current
+     * members, and in the worst case all added members too.
      */
     private int quorum(int size, int added) {
         return Math.max(majority(size), members.size() + added - quorum + 1);

@@ -3,21 +3,21 @@ package io.murmur.hierarchical.wire;
 import io.murmur.protocol.wire.DatagramReader;
 import io.murmur.protocol.wire.Message;
 
-/** The first byte of a message of this kernel: what it is about. */
+/** The message families of this kernel, identified by a message's first byte. */
 public final class Family {
-    /** Elections of leaders: {@link ElectionMessage}. */
+    /** Leader election: {@link ElectionMessage}. */
     public static final int ELECTION = ElectionWriter.VERSION;
-    /** Updates that travel along the tree: {@link SpreadMessage}. */
+    /** Multicast: {@link SpreadMessage}. */
     public static final int SPREAD = 2;
-    /** The groups and the tree: {@link TreeMessage}. */
+    /** Tree maintenance: {@link TreeMessage}. */
     public static final int TREE = 3;
 
-    /** Decisions: ballots, and how the voters agree on blocks of results. */
+    /** Voting: ballots, and agreement on blocks of results. */
     public static final int DECISION = 4;
 
     private Family() {}
 
-    /** Returns whether a datagram has a message of any of these families. */
+    /** Returns whether a datagram contains a message of any of these families. */
     public static boolean isIn(DatagramReader datagram) {
         for (Message message : datagram.messages()) {
             if (message instanceof Message.Extension) {

@@ -2,9 +2,9 @@ package io.murmur.hierarchical.wire;
 
 import java.util.Arrays;
 
-/** The ids of some members, each once, in the order in which they were given. Immutable. */
+/** An immutable, ordered set of member ids. */
 public final class Ids {
-    /** The most members of a group. */
+    /** The maximum group size. */
     public static final int MAX = 128;
 
     /** No ids. */
@@ -21,11 +21,12 @@ public final class Ids {
     /**
      * Returns these ids in this order.
      *
-     * @throws IllegalArgumentException if there are more than {@value #MAX}, or if one of them is 0 or occurs twice
+     * @throws IllegalArgumentException if there are more than {@value #MAX}, or if an id is 0 or repeated
      */
     public static Ids of(long... ids) {
         if (ids.length > MAX || !areDistinct(ids)) {
-            throw new IllegalArgumentException("not up to " + MAX + " different ids: " + Arrays.toString(ids));
+            throw new IllegalArgumentException(
+                    "expected at most " + MAX + " distinct non-zero ids: " + Arrays.toString(ids));
         }
         return new Ids(ids.clone());
     }
@@ -40,19 +41,18 @@ public final class Ids {
         return new Ids(sorted);
     }
 
-    /** Returns whether these ids are in ascending order. */
     boolean isAscending() {
         return ascending;
     }
 
-    /** Returns whether no id occurs twice, and none is 0. */
+    /** Returns whether all ids are distinct and non-zero. */
     static boolean areDistinct(long[] ids) {
         for (long id : ids) {
             if (id == 0) {
                 return false;
             }
         }
-        if (isAscendingInTurn(ids)) {
+        if (isRotatedAscending(ids)) {
             return true;
         }
         long[] ordered = ids.clone();
@@ -61,10 +61,10 @@ public final class Ids {
     }
 
     /**
-     * Returns whether the ids ascend from any of them on, with the first after the last. Rosters list members so: there ids
-     * have no sign.
+     * Returns whether the ids are a rotation of an ascending sequence. Rosters produce such lists, because they sort
+     * ids as unsigned.
      */
-    private static boolean isAscendingInTurn(long[] ids) {
+    private static boolean isRotatedAscending(long[] ids) {
         int descents = 0;
         for (int i = 0; i < ids.length && ids.length > 1; i++) {
             descents += ids[i == 0 ? ids.length - 1 : i - 1] >= ids[i] ? 1 : 0;
@@ -111,17 +111,16 @@ public final class Ids {
         return indexOf(id) >= 0;
     }
 
-    /** Returns these ids with one more at the end, which must not be among them. */
+    /** Returns these ids with a new one appended. */
     public Ids with(long id) {
         if (id == 0 || contains(id) || ids.length == MAX) {
-            throw new IllegalArgumentException("not up to " + MAX + " different ids: " + id + " beside " + this);
+            throw new IllegalArgumentException("cannot add id " + id + " to " + this);
         }
         long[] more = Arrays.copyOf(ids, ids.length + 1);
         more[ids.length] = id;
         return new Ids(more);
     }
 
-    /** Returns these ids without one. */
     public Ids without(long id) {
         return new Ids(Arrays.stream(ids).filter(each -> each != id).toArray());
     }

@@ -1,29 +1,28 @@
 package io.murmur.hierarchical.wire;
 
 /**
- * The members that the receiver must relay a message to. They are neighbours in the ascending order of a configuration.
- * A place is an index in that order.
+ * The members to which a relay must forward a message, as a bitmap over consecutive indexes of a configuration.
  *
- * @param first the place that the lowest bit stands for, 0..127; 0 if the slice is empty
- * @param members one bit for each place from {@code first} on, 0..0xFFFF
- * @param lacking the members among them that may not hold the configuration; empty except in heartbeats
+ * @param first the index of the lowest bit, 0..127; 0 if the slice is empty
+ * @param members one bit per index from {@code first} on, 0..0xFFFF
+ * @param lacking the subset that may lack the configuration; empty except in heartbeats
  */
 public record Slice(int first, int members, int lacking) {
-    /** The most places that a slice spans. */
+    /** The maximum number of indexes that a slice spans. */
     public static final int SPAN = 16;
 
     /** No members. */
     public static final Slice NONE = new Slice(0, 0, 0);
 
     /**
-     * Checks the ranges.
+     * Validates the fields.
      *
-     * @throws IllegalArgumentException if places are outside 0..127, if an empty slice has a first place, or if lacking
-     *     members are not in the slice
+     * @throws IllegalArgumentException if an index is outside 0..127, if an empty slice has a first index, or if
+     *     {@code lacking} is not a subset of {@code members}
      */
     public Slice {
         if (!isSlice(first, members, lacking)) {
-            throw new IllegalArgumentException("not a slice: " + first + ", " + members + ", " + lacking);
+            throw new IllegalArgumentException("invalid slice: " + first + ", " + members + ", " + lacking);
         }
     }
 
@@ -43,28 +42,28 @@ public record Slice(int first, int members, int lacking) {
         return Integer.bitCount(members);
     }
 
-    public boolean contains(int place) {
-        return isSet(members, place);
+    public boolean contains(int index) {
+        return isSet(members, index);
     }
 
-    /** Returns whether the member at a place is in the slice, and may not hold the configuration. */
-    public boolean lacks(int place) {
-        return isSet(lacking, place);
+    /** Returns whether the member at an index is in the slice and may lack the configuration. */
+    public boolean lacks(int index) {
+        return isSet(lacking, index);
     }
 
-    private boolean isSet(int bits, int place) {
-        int bit = place - first;
+    private boolean isSet(int bits, int index) {
+        int bit = index - first;
         return bit >= 0 && bit < SPAN && (bits >> bit & 1) == 1;
     }
 
     /**
-     * Returns this slice with one more member, behind all others.
+     * Returns this slice with a member added after all others.
      *
-     * @throws IllegalArgumentException if its place is too far from the first one
+     * @throws IllegalArgumentException if its index is too far from the first
      */
-    public Slice with(int place, boolean lacks) {
-        int from = isEmpty() ? place : first;
-        int bit = 1 << Math.min(place - from, SPAN);
+    public Slice with(int index, boolean lacks) {
+        int from = isEmpty() ? index : first;
+        int bit = 1 << Math.min(index - from, SPAN);
         return new Slice(from, members | bit, lacks ? lacking | bit : lacking);
     }
 }

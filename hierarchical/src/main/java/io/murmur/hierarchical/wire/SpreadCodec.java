@@ -7,7 +7,7 @@ import io.murmur.protocol.wire.RecordReader;
 import io.murmur.protocol.wire.RecordWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads the messages of the multicast. Every message has exactly one encoding. */
+/** Encodes and decodes multicast messages. Every message has exactly one encoding. */
 public final class SpreadCodec {
     private static final int CARRY = 1;
     private static final int CARRIED = 2;
@@ -22,7 +22,7 @@ public final class SpreadCodec {
                 to.u8(job.level()).u32(job.base()).u32(job.step());
                 to.u8(copy).u8(copies);
             }
-            case SpreadMessage.Carried(int number) -> to.u8(CARRIED).u32(number);
+            case SpreadMessage.CarryAck(int number) -> to.u8(CARRIED).u32(number);
         }
         return to.toBytes();
     }
@@ -33,7 +33,7 @@ public final class SpreadCodec {
         from.check(from.u8() == Family.SPREAD);
         SpreadMessage message = switch (from.u8()) {
             case CARRY -> carry(from);
-            case CARRIED -> new SpreadMessage.Carried(from.u32());
+            case CARRIED -> new SpreadMessage.CarryAck(from.u32());
             default -> null;
         };
         return from.isWhole() ? message : null;

@@ -2,21 +2,21 @@ package io.murmur.hierarchical.wire;
 
 import io.murmur.hierarchical.tree.Job;
 
-/** A message of the multicast along the tree. */
+/** A multicast message. */
 public sealed interface SpreadMessage {
     /**
-     * Orders the receiver to pass on the entries of this datagram. The job says which part of a unit it has to cover.
-     * If the receiver is a node of one of the unit's groups, it also covers its share of that group.
+     * Instructs the receiver to forward the entries of this datagram to the part of a unit that the job specifies. A
+     * receiver that is a node of one of the unit's groups also covers its share of that group.
      *
-     * @param number chosen by the sender, for the answer
+     * @param number the sender's sequence number, echoed in the acknowledgement
      * @param copy which of the copies for the receiver's group this is, 0..copies-1
      * @param copies how many nodes of the receiver's group get a copy; 0 if the receiver covers no group
      */
     record Carry(int number, Job job, int copy, int copies) implements SpreadMessage {
-        /** The most copies for one group. */
+        /** The maximum number of copies for one group. */
         public static final int COPIES_MAX = 255;
     }
 
-    /** Answers a {@link Carry}: it has arrived. */
-    record Carried(int number) implements SpreadMessage {}
+    /** Acknowledges receipt of a {@link Carry}. */
+    record CarryAck(int number) implements SpreadMessage {}
 }

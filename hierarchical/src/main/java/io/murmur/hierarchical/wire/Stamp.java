@@ -1,17 +1,17 @@
 package io.murmur.hierarchical.wire;
 
 /**
- * Names a configuration: by the term of the leader that vouched for it last, and by its number. Stamps are ordered by
- * term first. So a configuration of a newer leader replaces any that an older one may still have begun (Schultz, Dardik
- * and Tripakis 2021).
+ * The version of a configuration: the term of the last leader to stamp it, and a number. Ordered by term first, so that
+ * a newer leader's configuration supersedes any that an older leader may have proposed (Schultz, Dardik and Tripakis
+ * 2021).
  *
- * @param term 0..{@link ElectionMessage#TERM_MAX}; 0 for the configuration that a group was founded with
+ * @param term 0..{@link ElectionMessage#TERM_MAX}; 0 for a bootstrap configuration
  * @param number 0..{@link Integer#MAX_VALUE}; 0 for no configuration
  */
 public record Stamp(long term, int number) implements Comparable<Stamp> {
     public Stamp {
         if (term < 0 || term > ElectionMessage.TERM_MAX || number < 0) {
-            throw new IllegalArgumentException("not a stamp: term " + term + ", number " + number);
+            throw new IllegalArgumentException("invalid stamp: term " + term + ", number " + number);
         }
     }
 

@@ -12,29 +12,29 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads {@link TreeMessage}s strictly. Every message has exactly one encoding. */
+/** Encodes and strictly decodes {@link TreeMessage}s. Every message has exactly one encoding. */
 public final class TreeCodec {
-    /** The length of the longest message in bytes. */
+    /** The maximum message size in bytes. */
     public static final int BYTES_MAX = 1_100;
 
-    /** More than a report takes beside a descriptor. */
-    private static final int BESIDE_BYTES = 96;
+    /** An upper bound on the size of a report without its descriptor. */
+    private static final int FIXED_BYTES = 96;
 
     private static final int REPORT = 1;
     private static final int ABOVE = 2;
     private static final int INDEX = 3;
     private static final int LOOKUP = 4;
     private static final int LISTING = 5;
-    private static final int FOUNDING = 6;
-    private static final int MERGER = 7;
+    private static final int SPLIT = 6;
+    private static final int MERGE = 7;
     private static final int REFERRAL = 8;
-    private static final int COUNT = 9;
-    private static final int COUNTED = 10;
+    private static final int COUNT_REQUEST = 9;
+    private static final int COUNT_RESPONSE = 10;
     private static final int INQUIRY = 11;
     private static final int LEFT = 12;
-    private static final int HAIL = 13;
-    private static final int POINTER = 14;
-    private static final int ROLL = 15;
+    private static final int DISCOVERY = 13;
+    private static final int COUNT_REDIRECT = 14;
+    private static final int ADDRESS_LIST = 15;
     private static final int SEEK = 16;
     private static final int ABSENT = 17;
 
@@ -42,9 +42,9 @@ public final class TreeCodec {
 
     // --- writing ---------------------------------------------------------------------------------------------------
 
-    /** Returns the message in its only encoding, which has at most {@value #BYTES_MAX} bytes. */
+    /** Returns the message's canonical encoding, at most {@value #BYTES_MAX} bytes. */
     public static Bytes write(TreeMessage message) {
-        ByteBuffer to = ByteBuffer.allocate(room(message)).put((byte) Family.TREE);
+        ByteBuffer to = ByteBuffer.allocate(capacity(message)).put((byte) Family.TREE);
         switch (message) {
             case TreeMessage.Report report -> report(to.put((byte) REPORT), report);
             case TreeMessage.Above above -> {
@@ -69,39 +69,34 @@ public final class TreeCodec {
                 to.put((byte) listing.groups().size());
                 listing.groups().forEach(group -> TreeParts.descriptor(to, group));
             }
-            case TreeMessage.Founding founding -> founding(to.put((byte) FOUNDING), founding);
-            case TreeMessage.Merger merger -> {
-                to.put((byte) MERGER).putLong(merger.group()).putLong(merger.term());
-                TreeParts.descriptor(to, merger.into());
+            case TreeMessage.Split split -> split(to.put((byte) SPLIT), split);
+            case TreeMessage.Merge merge -> {
+                to.put((byte) MERGE).putLong(merge.group()).putLong(merge.term());
+                TreeParts.descriptor(to, merge.into());
             }
             case TreeMessage.Referral referral ->
                 TreeParts.contacts(to.put((byte) REFERRAL).put((byte) referral.shared()), referral.contacts());
             case TreeMessage.Inquiry inquiry -> to.put((byte) INQUIRY).putLong(inquiry.group());
             case TreeMessage.Left left -> to.put((byte) LEFT).putLong(left.group());
-            case TreeMessage.Hail hail -> {
-                to.put((byte) HAIL).put((byte) (hail.answer() ? 1 : 0)).putInt(hail.size());
-                to.put((byte) hail.chain().size());
-                hail.chain().forEach(unit -> TreeParts.descriptor(to, unit));
-            }
-            case TreeMessage.Count count -> to.put((byte) COUNT).putInt(count.number());
+            case TreeMessage.Discovery discovery -> discovery(to.put((byte) DISCOVERY), discovery);
+            case TreeMessage.CountRequest count -> to.put((byte) COUNT_REQUEST).putInt(count.number());
             case TreeMessage.Counted counted -> {
-                to.put((byte) COUNTED).putInt(counted.number());
+                to.put((byte) COUNT_RESPONSE).putInt(counted.number());
                 to.put((byte) counted.height()).put((byte) counted.reach());
                 TreeParts.summary(to, counted.summary());
             }
-            case TreeMessage.Pointer pointer -> {
-                to.put((byte) POINTER).putInt(pointer.number());
-                TreeParts.contact(to, pointer.leader());
+            case TreeMessage.Pointer redirect -> {
+                to.put((byte) COUNT_REDIRECT).putInt(redirect.number());
+                TreeParts.contact(to, redirect.leader());
             }
-            case TreeMessage.Roll roll -> TreeParts.contacts(to.put((byte) ROLL).putLong(roll.unit()), roll.members());
+            case TreeMessage.AddressList addresses ->
+                TreeParts.contacts(to.put((byte) ADDRESS_LIST).putLong(addresses.unit()), addresses.members());
             case TreeMessage.Seek seek -> {
                 TreeParts.contact(to.put((byte) SEEK), seek.self());
                 TreeParts.zone(to, seek.zone());
             }
         }
-        byte[] bytes = new byte[to.position()];
-        to.flip().get(bytes);
-        return Bytes.of(bytes);
+        return Bytes.copyOf(to.array(), 0, to.position());
     }
 
     /** Returns the encoded message as an extension, ready to add to a datagram. */
@@ -109,23 +104,23 @@ public final class TreeCodec {
         return new Message.Extension(write(message));
     }
 
-    /** Returns enough bytes for a message. What agents say all the time gets little more than it needs. */
-    private static int room(TreeMessage message) {
+    /** Returns the buffer size for a message. Frequent messages get a tight bound, to save allocation. */
+    private static int capacity(TreeMessage message) {
         return switch (message) {
             case TreeMessage.Report report ->
-                BESIDE_BYTES + (report.self() == null ? 0 : TreeParts.bytes(report.self()));
-            case TreeMessage.Above above -> BESIDE_BYTES + TreeParts.bytes(above.unit());
+                FIXED_BYTES + (report.self() == null ? 0 : TreeParts.bytes(report.self()));
+            case TreeMessage.Above above -> FIXED_BYTES + TreeParts.bytes(above.unit());
             default -> BYTES_MAX;
         };
     }
 
-    /** Returns how many descriptors, from an index on, fit into a {@link TreeMessage.Listing}. At least one does. */
+    /** Returns how many descriptors, starting at an index, fit into a {@link TreeMessage.Listing}; at least one. */
     public static int fitting(List<Descriptor> groups, int from) {
-        int room = BYTES_MAX - 12;
+        int space = BYTES_MAX - 12;
         int count = 0;
         while (from + count < groups.size() && count < 255) {
-            room -= TreeParts.bytes(groups.get(from + count));
-            if (room < 0) {
+            space -= TreeParts.bytes(groups.get(from + count));
+            if (space < 0) {
                 break;
             }
             count++;
@@ -133,16 +128,13 @@ public final class TreeCodec {
         return count;
     }
 
-    /**
-     * Returns to how many members a receiver may be asked to relay an order, so that the order still fits into a
-     * datagram.
-     */
-    public static int relays(TreeMessage.Founding order) {
-        int room = BYTES_MAX - write(order.relayedTo(List.of())).length();
-        return Math.min(TreeMessage.CONTACTS_MAX, room / TreeParts.CONTACT_BYTES_MAX);
+    /** Returns how many relay targets can be added to an order without exceeding a datagram. */
+    public static int relays(TreeMessage.Split order) {
+        int space = BYTES_MAX - write(order.relayedTo(List.of())).length();
+        return Math.min(TreeMessage.CONTACTS_MAX, space / TreeParts.CONTACT_BYTES_MAX);
     }
 
-    /** Returns the length of a contact in bytes. */
+    /** Returns the encoded size of a contact in bytes. */
     public static int bytes(Contact contact) {
         return TreeParts.bytes(contact);
     }
@@ -158,36 +150,42 @@ public final class TreeCodec {
         }
     }
 
-    private static void founding(ByteBuffer to, TreeMessage.Founding founding) {
-        to.put((byte) founding.level()).putLong(founding.group()).putLong(founding.term());
-        to.put((byte) (founding.side().upper() ? 1 : 0));
-        TreeParts.address(to, founding.side().pivot().address());
-        TreeParts.zone(to, founding.side().pivot().zone());
-        half(to, founding.half());
-        to.put((byte) founding.founders().size());
-        for (int i = 0; i < founding.founders().size(); i++) {
-            to.putLong(founding.founders().at(i));
+    private static void split(ByteBuffer to, TreeMessage.Split split) {
+        to.put((byte) split.level()).putLong(split.group()).putLong(split.term());
+        to.put((byte) (split.side().upper() ? 1 : 0));
+        TreeParts.address(to, split.side().pivot().address());
+        TreeParts.zone(to, split.side().pivot().zone());
+        half(to, split.half());
+        to.put((byte) split.founders().size());
+        for (int i = 0; i < split.founders().size(); i++) {
+            to.putLong(split.founders().at(i));
         }
-        half(to, founding.other());
-        TreeParts.descriptor(to, founding.above());
-        TreeParts.contacts(to, founding.relayTo());
+        half(to, split.other());
+        TreeParts.descriptor(to, split.above());
+        TreeParts.contacts(to, split.relayTo());
     }
 
-    private static void half(ByteBuffer to, TreeMessage.Founding.Half half) {
+    private static void discovery(ByteBuffer to, TreeMessage.Discovery discovery) {
+        TreeParts.flag(to, discovery.response());
+        to.putInt(discovery.size()).put((byte) discovery.chain().size());
+        discovery.chain().forEach(unit -> TreeParts.descriptor(to, unit));
+    }
+
+    private static void half(ByteBuffer to, TreeMessage.Split.Half half) {
         to.putLong(half.group());
         TreeParts.contacts(to, half.nodes());
     }
 
     // --- reading ---------------------------------------------------------------------------------------------------
 
-    /** Returns the message of these bytes, or null if they are none. */
+    /** Decodes a message, or returns null if the bytes are malformed. */
     public static @Nullable TreeMessage read(Bytes bytes) {
         RecordReader from = new RecordReader(bytes);
         try {
             TreeMessage message = from.u8() == Family.TREE ? message(from) : null;
             return from.isWhole() ? message : null;
         } catch (IllegalArgumentException invalid) {
-            return null; // cut off, or out of a range that the values themselves check
+            return null; // a value's constructor rejected its fields
         }
     }
 
@@ -201,25 +199,25 @@ public final class TreeCodec {
             case ABSENT -> new TreeMessage.Absent(TreeParts.level(from), from.u64(), TreeParts.readAbsences(from));
             case LOOKUP -> new TreeMessage.Lookup(TreeParts.level(from), from.u64(), TreeParts.readLongs(from));
             case LISTING ->
-                new TreeMessage.Listing(
-                        TreeParts.level(from),
-                        from.u64(),
-                        TreeParts.readDescriptors(from, 255));
-            case FOUNDING -> readFounding(from);
-            case MERGER -> new TreeMessage.Merger(from.u64(), from.u64(), TreeParts.readDescriptor(from));
+                new TreeMessage.Listing(TreeParts.level(from), from.u64(), TreeParts.readDescriptors(from, 255));
+            case SPLIT -> readSplit(from);
+            case MERGE -> new TreeMessage.Merge(from.u64(), from.u64(), TreeParts.readDescriptor(from));
             case REFERRAL ->
                 new TreeMessage.Referral(
                         TreeParts.count(from, Zone.LABEL_BYTES_MAX),
                         TreeParts.readContacts(from, TreeMessage.CONTACTS_MAX));
             case INQUIRY -> new TreeMessage.Inquiry(from.u64());
             case LEFT -> new TreeMessage.Left(from.u64());
-            case HAIL -> new TreeMessage.Hail(TreeParts.flag(from), from.u32(), TreeParts.readDescriptors(from, Descriptor.LEVEL_MAX + 1));
-            case COUNT -> new TreeMessage.Count(from.u32());
-            case COUNTED ->
+            case DISCOVERY ->
+                new TreeMessage.Discovery(
+                        TreeParts.flag(from), from.u32(), TreeParts.readDescriptors(from, Descriptor.LEVEL_MAX + 1));
+            case COUNT_REQUEST -> new TreeMessage.CountRequest(from.u32());
+            case COUNT_RESPONSE ->
                 new TreeMessage.Counted(
                         from.u32(), TreeParts.level(from), TreeParts.level(from), TreeParts.readSummary(from));
-            case POINTER -> new TreeMessage.Pointer(from.u32(), TreeParts.readContact(from));
-            case ROLL -> new TreeMessage.Roll(from.u64(), TreeParts.readContacts(from, TreeMessage.ROLL_MAX));
+            case COUNT_REDIRECT -> new TreeMessage.Pointer(from.u32(), TreeParts.readContact(from));
+            case ADDRESS_LIST ->
+                new TreeMessage.AddressList(from.u64(), TreeParts.readContacts(from, TreeMessage.ADDRESS_LIST_MAX));
             case SEEK -> new TreeMessage.Seek(TreeParts.readContact(from), TreeParts.readZone(from));
             default -> null;
         };
@@ -236,18 +234,18 @@ public final class TreeCodec {
         return new TreeMessage.Report(level, group, replaced, self, summary, chain, directories);
     }
 
-    private static TreeMessage readFounding(RecordReader from) {
+    private static TreeMessage readSplit(RecordReader from) {
         int level = TreeParts.level(from);
         long group = from.u64();
         long term = from.u64();
         boolean upper = TreeParts.flag(from);
-        Side side = new Side(TreeParts.readSite(from), upper);
-        TreeMessage.Founding.Half half = readHalf(from);
+        Side side = new Side(TreeParts.readLocation(from), upper);
+        TreeMessage.Split.Half half = readHalf(from);
         long[] founders = new long[TreeParts.count(from, TreeMessage.FOUNDERS_MAX)];
         for (int i = 0; i < founders.length; i++) {
             founders[i] = from.u64();
         }
-        return new TreeMessage.Founding(
+        return new TreeMessage.Split(
                 level,
                 group,
                 term,
@@ -259,7 +257,7 @@ public final class TreeCodec {
                 TreeParts.readContacts(from, TreeMessage.CONTACTS_MAX));
     }
 
-    private static TreeMessage.Founding.Half readHalf(RecordReader from) {
-        return new TreeMessage.Founding.Half(from.u64(), TreeParts.readContacts(from, Descriptor.BRIEF_NODES));
+    private static TreeMessage.Split.Half readHalf(RecordReader from) {
+        return new TreeMessage.Split.Half(from.u64(), TreeParts.readContacts(from, Descriptor.BRIEF_NODES));
     }
 }

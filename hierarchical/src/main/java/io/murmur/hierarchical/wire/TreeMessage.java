@@ -10,19 +10,18 @@ import io.murmur.protocol.roster.Zone;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A message about the groups of the tree, and about the agents in them. */
+/** A message that maintains the tree or queries it. */
 public sealed interface TreeMessage {
     /**
-     * The regular report of a member to its leader. The leader answers only if the two know different things of the
-     * tree.
+     * A member's periodic report to its leader. The leader responds only if their views of the tree differ.
      *
-     * @param level of the group, 0..{@link Descriptor#LEVEL_MAX}
-     * @param group the group whose member reports
-     * @param replaced the group that the member's own group came from by a split or merge, and that has ended, or 0
+     * @param level the group's level, 0..{@link Descriptor#LEVEL_MAX}
+     * @param group the group in which the member reports
+     * @param replaced the dissolved predecessor of the group that the member leads, or 0
      * @param self the group that the member leads one level below; null at level 0
-     * @param summary of all agents below the member, itself included
-     * @param chain stands for what the member knows of the units above the group
-     * @param directories stands for the directories that it knows of the group's level and above
+     * @param summary the aggregate of all agents below the member, including itself
+     * @param chain the digest of the member's chain from this level upwards
+     * @param directories the digest of the directories that it replicates
      */
     record Report(
             int level,
@@ -35,50 +34,50 @@ public sealed interface TreeMessage {
             implements TreeMessage {}
 
     /**
-     * Tells a member of a unit above it.
+     * Updates a member's descriptor of an ancestor unit.
      *
-     * @param height the level of the highest unit
-     * @param reach up to which level the sender hears of leaders, itself included; -1 if of none
-     * @param whole whether no agent is out of reach, as far as the leader of the highest unit knows
+     * @param height the level of the top unit
+     * @param reach the highest level with a leader that the sender is or can reach, or -1
+     * @param whole whether the top leader considers every agent reachable
      */
     record Above(int height, int reach, boolean whole, Descriptor unit) implements TreeMessage {}
 
     /**
-     * Tells which groups a unit has, by their fingerprints. Groups that are not listed have ended.
+     * Lists a unit's groups by fingerprint. The receiver drops unlisted groups.
      *
-     * @param level of the unit, 1..{@link Descriptor#LEVEL_MAX}
+     * @param level the unit's level, 1..{@link Descriptor#LEVEL_MAX}
      * @param fingerprints up to {@link #INDEX_MAX}
      */
     record Index(int level, long unit, List<Long> fingerprints) implements TreeMessage {}
 
     /**
-     * Tells which groups of a unit are missing. No others are, as far as the sender knows.
+     * Lists all missing groups of a unit that the sender knows of.
      *
-     * @param level of the unit, 1..{@link Descriptor#LEVEL_MAX}
+     * @param level the unit's level, 1..{@link Descriptor#LEVEL_MAX}
      * @param groups up to {@link Directory#ABSENT_MAX}
      */
     record Absent(int level, long unit, List<MissingGroup> groups) implements TreeMessage {}
 
-    /** Asks for descriptors of a unit's groups, by their fingerprints. */
+    /** Requests descriptors of a unit's groups by fingerprint. */
     record Lookup(int level, long unit, List<Long> fingerprints) implements TreeMessage {}
 
-    /** Answers a {@link Lookup} with descriptors. */
+    /** The response to a {@link Lookup}. */
     record Listing(int level, long unit, List<Descriptor> groups) implements TreeMessage {}
 
     /**
-     * Orders a group to split. The members on one side form a new group, and the others another one.
+     * Orders a group to split into two new groups.
      *
-     * @param level of the group that is split
+     * @param level the level of the group that is split
      * @param group its id
-     * @param term of the leader that gave the order
-     * @param side the side whose members form the new group, listed or not
-     * @param half the new group
-     * @param founders the first voters of the new group; empty if the receiver is none of them
-     * @param other the group of the other side
-     * @param above the unit that both belong to
-     * @param relayTo the members that the receiver must relay the order to, as many as fit
+     * @param term the term of the leader that issued the order
+     * @param side the side whose members form {@code half}, whether listed or not
+     * @param half the new group on that side
+     * @param founders the initial voters of {@code half}; empty in an order for non-founders
+     * @param other the new group on the other side
+     * @param above the parent unit of both
+     * @param relayTo the members to which the receiver must forward the order, as many as fit
      */
-    record Founding(
+    record Split(
             int level,
             long group,
             long term,
@@ -89,37 +88,37 @@ public sealed interface TreeMessage {
             Descriptor above,
             List<Contact> relayTo)
             implements TreeMessage {
-        public Founding {
+        public Split {
             relayTo = List.copyOf(relayTo);
             if (founders.size() > 0 && !founders.contains(half.first().id())) {
-                throw new IllegalArgumentException("the first leader of a group is one of its founders");
+                throw new IllegalArgumentException("a group's initial leader must be one of its founders");
             }
         }
 
         /**
-         * One of the two groups that a group becomes.
+         * One of the two new groups.
          *
          * @param group its id
-         * @param nodes the first one leads the group first; 1 to {@value Descriptor#BRIEF_NODES}
+         * @param nodes 1 to {@value Descriptor#BRIEF_NODES}, the initial leader first
          */
         public record Half(long group, List<Contact> nodes) {
             public Half {
                 nodes = List.copyOf(nodes);
                 if (nodes.isEmpty() || nodes.size() > Descriptor.BRIEF_NODES) {
                     throw new IllegalArgumentException(
-                            "a new group has 1 to " + Descriptor.BRIEF_NODES + " nodes, not " + nodes.size());
+                            "a new group must have 1 to " + Descriptor.BRIEF_NODES + " nodes, not " + nodes.size());
                 }
             }
 
-            /** Returns the first leader. */
+            /** Returns the initial leader. */
             public Contact first() {
                 return nodes.getFirst();
             }
         }
 
         /** Returns this order as it applies to members on the other side. */
-        public Founding mirrored() {
-            return new Founding(
+        public Split mirrored() {
+            return new Split(
                     level,
                     group,
                     term,
@@ -131,90 +130,90 @@ public sealed interface TreeMessage {
                     List.of());
         }
 
-        /** Returns this order for a member that is no founder. */
-        public Founding brief() {
-            return new Founding(level, group, term, side, half, Ids.NONE, other, above, List.of());
+        /** Returns this order without the founders. */
+        public Split brief() {
+            return new Split(level, group, term, side, half, Ids.NONE, other, above, List.of());
         }
 
-        /** Returns this order for a receiver that relays it to others. */
-        public Founding relayedTo(List<Contact> others) {
-            return new Founding(level, group, term, side, half, founders, other, above, others);
+        /** Returns this order with a list of relay targets. */
+        public Split relayedTo(List<Contact> others) {
+            return new Split(level, group, term, side, half, founders, other, above, others);
         }
     }
 
-    /** Orders the members of a group to join another one of the same level. Their own group ends. */
-    record Merger(long group, long term, Descriptor into) implements TreeMessage {}
+    /** Orders a group to dissolve, and its members to join another group of the same level. */
+    record Merge(long group, long term, Descriptor into) implements TreeMessage {}
 
-    /** Asks what became of a group, as a member that still believes in it. */
+    /** Queries an agent that the sender lists as a member, but whose datagrams carry another group's id. */
     record Inquiry(long group) implements TreeMessage {}
 
-    /** Says that the sender is no member of a group. */
+    /** Declares that the sender is not a member of a group. */
     record Left(long group) implements TreeMessage {}
 
-    /** Asks where to join. */
+    /** Requests a {@link Referral} to a group to join. */
     record Seek(Contact self, Zone zone) implements TreeMessage {}
 
     /**
-     * Names agents to join: in answer to {@link Seek}, or to an agent that may not join here.
+     * Lists agents to join through, in response to a {@link Seek} or to a join request at a full group.
      *
-     * @param shared how many zone labels their groups have in common with the asker, as far as the sender knows
-     * @param contacts the best first, which may be the sender
+     * @param shared how many zone labels their groups share with the requester, as far as the sender knows
+     * @param contacts best first, possibly the sender itself
      */
     record Referral(int shared, List<Contact> contacts) implements TreeMessage {}
 
     /**
-     * Shows the tree that the sender is part of, so that separate trees find each other.
+     * Advertises the sender's tree, so that separate trees find each other.
      *
-     * @param answer whether this answers a hail of the receiver
-     * @param size how many members the highest unit has
-     * @param chain the sender's group and every unit above it, the lowest first, each with a few nodes; at least one
+     * @param response whether this responds to the receiver's own discovery message
+     * @param size the number of members of the top unit
+     * @param chain the sender's group and its ancestors, lowest first, as brief descriptors; at least one
      */
-    record Hail(boolean answer, int size, List<Descriptor> chain) implements TreeMessage {
-        public Hail {
+    record Discovery(boolean response, int size, List<Descriptor> chain) implements TreeMessage {
+        public Discovery {
             chain = List.copyOf(chain);
             for (int level = 0; level < chain.size(); level++) {
                 if (chain.get(level).level() != level) {
-                    throw new IllegalArgumentException("a chain has a unit of each level, in their order");
+                    throw new IllegalArgumentException("a chain must have one unit per level, in order");
                 }
             }
             if (chain.isEmpty() || size < 0) {
-                throw new IllegalArgumentException("a tree has at least one group");
+                throw new IllegalArgumentException("a chain must not be empty, nor its size negative");
             }
         }
 
-        /** Returns the highest unit. */
+        /** Returns the top unit. */
         public Descriptor top() {
             return chain.getLast();
         }
     }
 
-    /** Asks how many agents there are. */
-    record Count(int number) implements TreeMessage {}
+    /** Requests the size of the swarm. */
+    record CountRequest(int number) implements TreeMessage {}
 
     /**
-     * Answers {@link Count}.
+     * The response to a {@link CountRequest}.
      *
-     * @param height the level of the highest unit, as far as the sender knows
-     * @param reach the level of the unit that is counted; if it is below the height there are more agents
+     * @param height the level of the top unit, as far as the sender knows
+     * @param reach the level of the counted unit; the count is partial if this is below the height
      */
     record Counted(int number, int height, int reach, Summary summary) implements TreeMessage {}
 
-    /** Answers {@link Count} with the leader that knows more. */
+    /** Redirects a {@link CountRequest} to a higher leader. */
     record Pointer(int number, Contact leader) implements TreeMessage {}
 
-    /** Tells the addresses of members of a unit, since a unit has no roster. */
-    record Roll(long unit, List<Contact> members) implements TreeMessage {}
+    /** Carries the addresses of a unit's members, because a unit has no roster. */
+    record AddressList(long unit, List<Contact> members) implements TreeMessage {}
 
-    /** The length of an empty {@link Roll} in bytes. */
-    int ROLL_BYTES = 11;
+    /** The size of an empty {@link AddressList} in bytes. */
+    int ADDRESS_LIST_BYTES = 11;
 
-    /** The most members in one roll. */
-    int ROLL_MAX = 40;
+    /** The maximum number of members in an address list. */
+    int ADDRESS_LIST_MAX = 40;
 
-    /** The most groups of one unit. */
+    /** The maximum number of groups in an index. */
     int INDEX_MAX = Ids.MAX;
-    /** The most founders that an order lists, so that it fits into a datagram. */
+    /** The maximum number of founders in an order, so that it fits into a datagram. */
     int FOUNDERS_MAX = 76;
-    /** The most contacts in one referral. */
+    /** The maximum number of contacts in a referral. */
     int CONTACTS_MAX = 16;
 }

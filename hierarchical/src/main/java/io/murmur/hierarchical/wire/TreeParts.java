@@ -15,22 +15,22 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Writes and reads the values in messages of the tree. Each value has exactly one encoding. Reading throws {@link
- * IllegalArgumentException} at any other, and {@link java.nio.BufferUnderflowException} if bytes are missing.
+ * Encodes and decodes the values within tree messages. Each value has exactly one encoding. Malformed input fails the
+ * reader's check, or makes a value's constructor throw {@link IllegalArgumentException}.
  */
 final class TreeParts {
-    /** Bytes of a descriptor without its nodes and its zone. */
+    /** The size of a descriptor without its nodes and zone. */
     private static final int DESCRIPTOR_BYTES = 23;
 
-    /** The length of an address in bytes, which is written before it. */
+    /** The size of an address in bytes, which is also its type prefix. */
     private static final int IPV4 = 4;
 
     private static final int IPV6 = 16;
 
-    /** The longest contact, in bytes. */
+    /** The maximum size of a contact in bytes. */
     static final int CONTACT_BYTES_MAX = Long.BYTES + 1 + IPV6 + Short.BYTES;
 
-    /** The upper half of an IPv4 address in its mapped form. */
+    /** The prefix of an IPv4-mapped address. */
     private static final long MAPPED = 0xFFFFL;
 
     private TreeParts() {}
@@ -97,12 +97,12 @@ final class TreeParts {
         return contacts.stream().mapToInt(TreeParts::bytes).sum();
     }
 
-    /** Returns the length of a descriptor in bytes. */
+    /** Returns the encoded size of a descriptor in bytes. */
     static int bytes(Descriptor descriptor) {
         return DESCRIPTOR_BYTES + bytes(descriptor.zone()).length + bytes(descriptor.nodes());
     }
 
-    /** Returns the length of a contact in bytes. */
+    /** Returns the encoded size of a contact in bytes. */
     static int bytes(Contact contact) {
         return Long.BYTES + 1 + (isMapped(contact.address()) ? IPV4 : IPV6) + Short.BYTES;
     }
@@ -130,7 +130,7 @@ final class TreeParts {
         return new Descriptor(group, level, term, number, nodes, readZone(from));
     }
 
-    static Location readSite(RecordReader from) {
+    static Location readLocation(RecordReader from) {
         Address address = readAddress(from);
         return new Location(readZone(from), address);
     }
@@ -182,14 +182,7 @@ final class TreeParts {
 
     static Summary readSummary(RecordReader from) {
         return new Summary(
-                from.u32(),
-                from.u32(),
-                from.u32(),
-                from.u64(),
-                from.u32(),
-                from.u32(),
-                from.u64(),
-                flag(from));
+                from.u32(), from.u32(), from.u32(), from.u64(), from.u32(), from.u32(), from.u64(), flag(from));
     }
 
     static int level(RecordReader from) {

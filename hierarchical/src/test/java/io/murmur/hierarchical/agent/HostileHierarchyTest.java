@@ -1,11 +1,11 @@
 package io.murmur.hierarchical.agent;
 
-import static io.murmur.hierarchical.testing.Scene.AUNT;
-import static io.murmur.hierarchical.testing.Scene.COUSIN;
 import static io.murmur.hierarchical.testing.Scene.GROUP;
 import static io.murmur.hierarchical.testing.Scene.LEADER;
-import static io.murmur.hierarchical.testing.Scene.STRANGER;
+import static io.murmur.hierarchical.testing.Scene.OUTSIDER;
 import static io.murmur.hierarchical.testing.Scene.UNIT;
+import static io.murmur.hierarchical.testing.Scene.UNIT_LEADER;
+import static io.murmur.hierarchical.testing.Scene.UNIT_MEMBER;
 import static io.murmur.hierarchical.testing.Scene.contact;
 import static io.murmur.hierarchical.testing.Scene.group;
 import static io.murmur.hierarchical.testing.Scene.id;
@@ -26,7 +26,7 @@ import io.murmur.hierarchical.tree.Summary;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
-import io.murmur.hierarchical.wire.TreeMessage.Founding.Half;
+import io.murmur.hierarchical.wire.TreeMessage.Split.Half;
 import io.murmur.protocol.roster.Status;
 import io.murmur.protocol.roster.Zone;
 import io.murmur.protocol.testing.Swarm;
@@ -36,17 +36,14 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * An agent of a tree takes orders only from agents that may give them. What it refuses is observed, and changes
- * nothing.
- */
+/** An agent accepts tree messages only from authorised senders. A rejected message emits an event and has no effect. */
 class HostileHierarchyTest {
     private static final long FOUNDED = 5_001;
-    private static final int MATE = 3;
+    private static final int PEER = 3;
 
-    /** The receiver is on the side of the new group, since all agents are above the address that divides the sides. */
-    private static TreeMessage.Founding founding(int level, long group, long founded, int aboveLevel) {
-        return new TreeMessage.Founding(
+    /** The receiver is in the new group, because every agent's address is above the pivot. */
+    private static TreeMessage.Split split(int level, long group, long founded, int aboveLevel) {
+        return new TreeMessage.Split(
                 level,
                 group,
                 9,
@@ -54,12 +51,12 @@ class HostileHierarchyTest {
                 new Half(founded, List.of(contact(0))),
                 Ids.of(id(0)),
                 new Half(FOUNDED + 1, List.of(contact(1))),
-                group(UNIT + 7, aboveLevel, STRANGER),
+                group(UNIT + 7, aboveLevel, OUTSIDER),
                 List.of());
     }
 
-    private static TreeMessage.Merger merger(long group, int level) {
-        return new TreeMessage.Merger(group, 9, group(FOUNDED, level, STRANGER));
+    private static TreeMessage.Merge merge(long group, int level) {
+        return new TreeMessage.Merge(group, 9, group(FOUNDED, level, OUTSIDER));
     }
 
     private static TreeMessage.Report report(int level, long group, Descriptor self, int live, int groups) {
@@ -70,132 +67,134 @@ class HostileHierarchyTest {
         return new TreeMessage.Report(0, group, 0, null, new Summary(live, 0, 0, 0, 0, 0, 1, false), 1, 1);
     }
 
-    private static TreeMessage.Hail hail(int size, Descriptor... chain) {
-        return new TreeMessage.Hail(false, size, List.of(chain));
+    private static TreeMessage.Discovery discovery(int size, Descriptor... chain) {
+        return new TreeMessage.Discovery(false, size, List.of(chain));
     }
 
     // --- orders ---------------------------------------------------------------------------------------------------
 
     @Test
-    void aGroupIsDividedByAMateAndByNobodyElse() {
+    void onlyAGroupMemberCanSplitTheGroup() {
         Scene scene = Scene.follower();
-        scene.refuses(Reason.STRANGER, STRANGER, founding(0, GROUP, FOUNDED, 1));
-        scene.refuses(Reason.STRANGER, COUSIN, founding(0, GROUP, FOUNDED, 1));
-        scene.hear(MATE, founding(0, GROUP, FOUNDED, 1));
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, split(0, GROUP, FOUNDED, 1));
+        scene.assertRejects(Reason.STRANGER, UNIT_LEADER, split(0, GROUP, FOUNDED, 1));
+        scene.receive(PEER, split(0, GROUP, FOUNDED, 1));
         assertEquals(FOUNDED, scene.group(0));
     }
 
     @Test
-    void aUnitIsDividedByAMemberAndByNobodyElse() {
+    void onlyAUnitMemberCanSplitTheUnit() {
         Scene scene = Scene.leader();
-        scene.refuses(Reason.STRANGER, STRANGER, founding(1, UNIT, FOUNDED, 2));
-        scene.hear(AUNT, founding(1, UNIT, FOUNDED, 2));
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, split(1, UNIT, FOUNDED, 2));
+        scene.receive(UNIT_MEMBER, split(1, UNIT, FOUNDED, 2));
         assertEquals(FOUNDED, scene.group(1));
     }
 
     @Test
-    void anOrderAboutAGroupThatTheAgentIsNoMemberOfIsRefused() {
+    void rejectsOrdersForOtherGroups() {
         Scene scene = Scene.follower();
-        scene.refuses(Reason.FOREIGN_GROUP, LEADER, founding(0, GROUP + 1, FOUNDED, 1));
-        scene.refuses(Reason.FOREIGN_GROUP, LEADER, founding(1, GROUP, FOUNDED, 2));
-        scene.refuses(Reason.FOREIGN_GROUP, LEADER, merger(GROUP + 1, 0));
-        scene.refuses(Reason.FOREIGN_GROUP, LEADER, merger(GROUP, 1));
+        scene.assertRejects(Reason.FOREIGN_GROUP, LEADER, split(0, GROUP + 1, FOUNDED, 1));
+        scene.assertRejects(Reason.FOREIGN_GROUP, LEADER, split(1, GROUP, FOUNDED, 2));
+        scene.assertRejects(Reason.FOREIGN_GROUP, LEADER, merge(GROUP + 1, 0));
+        scene.assertRejects(Reason.FOREIGN_GROUP, LEADER, merge(GROUP, 1));
     }
 
     @Test
-    void anOrderThatContradictsItselfIsRefusedWhoeverMadeIt() {
+    void rejectsInconsistentOrdersEvenFromTheLeader() {
         Scene scene = Scene.follower();
-        scene.refuses(Reason.DOES_NOT_ADD_UP, LEADER, founding(0, GROUP, 0, 1));
-        scene.refuses(Reason.DOES_NOT_ADD_UP, LEADER, founding(0, GROUP, GROUP, 1));
-        scene.refuses(Reason.DOES_NOT_ADD_UP, LEADER, founding(0, GROUP, FOUNDED, 0));
-        scene.refuses(Reason.DOES_NOT_ADD_UP, LEADER, new TreeMessage.Merger(GROUP, 9, group(GROUP, 0, LEADER)));
+        scene.assertRejects(Reason.DOES_NOT_ADD_UP, LEADER, split(0, GROUP, 0, 1));
+        scene.assertRejects(Reason.DOES_NOT_ADD_UP, LEADER, split(0, GROUP, GROUP, 1));
+        scene.assertRejects(Reason.DOES_NOT_ADD_UP, LEADER, split(0, GROUP, FOUNDED, 0));
+        scene.assertRejects(Reason.DOES_NOT_ADD_UP, LEADER, new TreeMessage.Merge(GROUP, 9, group(GROUP, 0, LEADER)));
     }
 
     @Test
-    void anOrderThatWasObeyedIsHeardAgainWithoutAnObjection() {
+    void ignoresADuplicateOrder() {
         Scene scene = Scene.follower();
-        scene.hear(MATE, founding(0, GROUP, FOUNDED, 1));
+        scene.receive(PEER, split(0, GROUP, FOUNDED, 1));
         scene.rig.events(TreeEvent.class);
-        scene.hear(STRANGER, founding(0, GROUP, FOUNDED, 1));
+        scene.receive(OUTSIDER, split(0, GROUP, FOUNDED, 1));
         assertEquals(List.of(), scene.rig.events(TreeEvent.class));
         assertEquals(FOUNDED, scene.group(0));
     }
 
     @Test
-    void aGroupJoinsAnotherWhenAMateSaysSoAndNobodyElse() {
+    void aFollowerAcceptsAMergeOnlyFromAGroupMember() {
         Scene scene = Scene.follower();
-        scene.refuses(Reason.STRANGER, STRANGER, merger(GROUP, 0));
-        scene.refuses(Reason.STRANGER, COUSIN, merger(GROUP, 0)); // leads the unit, but the agent leads no group of it
-        scene.hear(LEADER, merger(GROUP, 0));
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, merge(GROUP, 0));
+        // the unit's leader can order only group leaders
+        scene.assertRejects(Reason.STRANGER, UNIT_LEADER, merge(GROUP, 0));
+        scene.receive(LEADER, merge(GROUP, 0));
         assertEquals(0, scene.group(0));
     }
 
     @Test
-    void aLeaderHasItsGroupJoinAnotherWhenTheLeaderAboveSaysSoAndNobodyElse() {
+    void aLeaderAcceptsAMergeFromOutsideOnlyFromTheParentLeader() {
         Scene scene = Scene.leader();
-        scene.refuses(Reason.STRANGER, STRANGER, merger(GROUP, 0));
-        scene.refuses(Reason.STRANGER, AUNT, merger(GROUP, 0));
-        scene.hear(COUSIN, merger(GROUP, 0));
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, merge(GROUP, 0));
+        scene.assertRejects(Reason.STRANGER, UNIT_MEMBER, merge(GROUP, 0));
+        scene.receive(UNIT_LEADER, merge(GROUP, 0));
         assertEquals(0, scene.group(0));
     }
 
     @Test
-    void aUnitJoinsAnotherWhenAMemberSaysSoAndNobodyElse() {
+    void onlyAUnitMemberCanMergeTheUnit() {
         Scene scene = Scene.leader();
-        scene.refuses(Reason.STRANGER, STRANGER, merger(UNIT, 1));
-        scene.hear(AUNT, merger(UNIT, 1));
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, merge(UNIT, 1));
+        scene.receive(UNIT_MEMBER, merge(UNIT, 1));
         assertEquals(FOUNDED, scene.group(1));
     }
 
     // --- the tree --------------------------------------------------------------------------------------------------
 
     @Test
-    void whoShowsATreeIsNamedInItOrWasAskedForIt() {
-        Descriptor[] chain = {group(FOUNDED, 0, COUSIN), group(UNIT, 1, COUSIN, AUNT)};
-        TreeMessage.Hail answer = new TreeMessage.Hail(true, 2, List.of(chain));
+    void acceptsDiscoveryOnlyFromANodeOfThatTreeOrAsAResponse() {
+        Descriptor[] chain = {group(FOUNDED, 0, UNIT_LEADER), group(UNIT, 1, UNIT_LEADER, UNIT_MEMBER)};
+        TreeMessage.Discovery response = new TreeMessage.Discovery(true, 2, List.of(chain));
         Scene scene = Scene.top(77);
-        scene.refuses(Reason.STRANGER, STRANGER, hail(2, chain));
-        scene.refuses(Reason.STRANGER, STRANGER, answer);
-        scene.refuses(Reason.STRANGER, 77, hail(2, chain));
-        scene.hear(COUSIN, hail(2, chain));
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, discovery(2, chain));
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, response);
+        scene.assertRejects(Reason.STRANGER, 77, discovery(2, chain));
+        scene.receive(UNIT_LEADER, discovery(2, chain));
         assertEquals(UNIT, scene.view().group(1).group());
         Scene asks = Scene.top(77);
-        asks.hear(77, answer);
+        asks.receive(77, response);
         assertEquals(UNIT, asks.view().group(1).group());
     }
 
     @Test
-    void nobodyJoinsATreeThatSaysItIsLargerThanAnyGroup() {
+    void doesNotMergeIntoATreeThatClaimsAnOversizedGroup() {
         Scene scene = Scene.top(77);
-        scene.hear(COUSIN, hail(Integer.MAX_VALUE, group(GROUP - 1, 0, COUSIN)));
+        scene.receive(UNIT_LEADER, discovery(Integer.MAX_VALUE, group(GROUP - 1, 0, UNIT_LEADER)));
         assertEquals(GROUP, scene.group(0));
-        scene.hear(COUSIN, hail(3, group(GROUP - 1, 0, COUSIN)));
+        scene.receive(UNIT_LEADER, discovery(3, group(GROUP - 1, 0, UNIT_LEADER)));
         assertNotEquals(GROUP, scene.group(0));
     }
 
     @Test
-    void onlyLeadersTellOfTheTree() {
+    void acceptsTreeUpdatesOnlyFromItsLeader() {
         Scene scene = Scene.follower();
-        for (int from : new int[] {STRANGER, MATE, COUSIN}) {
-            scene.refuses(Reason.NOT_THE_LEADER, from, new TreeMessage.Above(2, 2, true, group(UNIT + 1, 1, from)));
-            scene.refuses(Reason.NOT_THE_LEADER, from, new TreeMessage.Index(1, UNIT, List.of(1L)));
-            scene.refuses(
+        for (int from : new int[] {OUTSIDER, PEER, UNIT_LEADER}) {
+            scene.assertRejects(
+                    Reason.NOT_THE_LEADER, from, new TreeMessage.Above(2, 2, true, group(UNIT + 1, 1, from)));
+            scene.assertRejects(Reason.NOT_THE_LEADER, from, new TreeMessage.Index(1, UNIT, List.of(1L)));
+            scene.assertRejects(
                     Reason.NOT_THE_LEADER,
                     from,
                     new TreeMessage.Absent(1, UNIT, List.of(new MissingGroup(FOUNDED, 1))));
-            scene.refuses(
+            scene.assertRejects(
                     Reason.NOT_THE_LEADER,
                     from,
-                    new TreeMessage.Listing(1, UNIT, List.of(group(FOUNDED, 0, STRANGER))));
+                    new TreeMessage.Listing(1, UNIT, List.of(group(FOUNDED, 0, OUTSIDER))));
         }
-        scene.hear(LEADER, new TreeMessage.Above(1, 1, true, group(UNIT + 1, 1, LEADER)));
+        scene.receive(LEADER, new TreeMessage.Above(1, 1, true, group(UNIT + 1, 1, LEADER)));
         assertEquals(UNIT + 1, scene.view().group(1).group());
     }
 
     @Test
-    void nobodyIsSaidToBeMissedSinceATimeToCome() {
+    void clampsAMissingGroupsTimeToNow() {
         Scene scene = Scene.follower();
-        scene.hear(LEADER, new TreeMessage.Absent(1, UNIT, List.of(new MissingGroup(FOUNDED, Long.MAX_VALUE))));
+        scene.receive(LEADER, new TreeMessage.Absent(1, UNIT, List.of(new MissingGroup(FOUNDED, Long.MAX_VALUE))));
         Directory directory = scene.view().tree().directory(1);
         assertNotNull(directory);
         long since = directory.absent().getFirst().sinceMillis();
@@ -203,23 +202,25 @@ class HostileHierarchyTest {
     }
 
     @Test
-    void onlyMembersSayWhereOthersOfAUnitAre() {
-        TreeMessage.Roll addresses = new TreeMessage.Roll(UNIT, List.of(contact(77)));
-        Scene.leader().refuses(Reason.STRANGER, STRANGER, addresses);
-        Scene.leader().refuses(Reason.FOREIGN_GROUP, COUSIN, new TreeMessage.Roll(GROUP, addresses.members()));
-        Scene.follower().refuses(Reason.FOREIGN_GROUP, COUSIN, addresses);
+    void acceptsAddressListsOnlyFromUnitMembers() {
+        TreeMessage.AddressList addresses = new TreeMessage.AddressList(UNIT, List.of(contact(77)));
+        Scene.leader().assertRejects(Reason.STRANGER, OUTSIDER, addresses);
+        Scene.leader()
+                .assertRejects(
+                        Reason.FOREIGN_GROUP, UNIT_LEADER, new TreeMessage.AddressList(GROUP, addresses.members()));
+        Scene.follower().assertRejects(Reason.FOREIGN_GROUP, UNIT_LEADER, addresses);
         Scene scene = Scene.leader();
         scene.rig.events(TreeEvent.class);
-        scene.hear(AUNT, addresses);
+        scene.receive(UNIT_MEMBER, addresses);
         assertEquals(List.of(), scene.rig.events(TreeEvent.class));
     }
 
     @Test
-    void votersOfADividedUnitSayWhereMembersOfItsPartsAre() {
+    void acceptsAddressListsFromVotersOfTheUnitThatWasSplit() {
         Scene scene = Scene.leader();
-        scene.hear(
-                COUSIN,
-                new TreeMessage.Founding(
+        scene.receive(
+                UNIT_LEADER,
+                new TreeMessage.Split(
                         1,
                         UNIT,
                         9,
@@ -227,102 +228,102 @@ class HostileHierarchyTest {
                         new Half(FOUNDED, List.of(contact(0))),
                         Ids.of(id(0)),
                         new Half(FOUNDED + 1, List.of(contact(1))),
-                        group(UNIT + 7, 2, COUSIN),
+                        group(UNIT + 7, 2, UNIT_LEADER),
                         List.of()));
-        TreeMessage.Roll addresses = new TreeMessage.Roll(FOUNDED, List.of(contact(77)));
-        scene.refuses(Reason.STRANGER, STRANGER, addresses);
+        TreeMessage.AddressList addresses = new TreeMessage.AddressList(FOUNDED, List.of(contact(77)));
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, addresses);
         scene.rig.events(TreeEvent.class);
-        scene.hear(COUSIN, addresses);
+        scene.receive(UNIT_LEADER, addresses);
         assertEquals(List.of(), scene.rig.events(TreeEvent.class));
     }
 
-    // --- reports and answers ---------------------------------------------------------------------------------------
+    // --- reports and responses -------------------------------------------------------------------------------------
 
     @Test
-    void onlyMembersReportAndOnlyWhatAddsUp() {
+    void rejectsReportsFromNonMembersAndInconsistentReports() {
         Scene scene = Scene.follower();
-        scene.refuses(Reason.STRANGER, STRANGER, report(GROUP, 1));
-        scene.refuses(Reason.FOREIGN_GROUP, MATE, report(GROUP + 1, 1));
-        scene.refuses(Reason.DOES_NOT_ADD_UP, MATE, report(GROUP, 2));
-        Descriptor other = group(GROUP + 2, 0, AUNT);
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, report(GROUP, 1));
+        scene.assertRejects(Reason.FOREIGN_GROUP, PEER, report(GROUP + 1, 1));
+        scene.assertRejects(Reason.DOES_NOT_ADD_UP, PEER, report(GROUP, 2));
+        Descriptor other = group(GROUP + 2, 0, UNIT_MEMBER);
         Scene leads = Scene.leader();
-        leads.refuses(Reason.STRANGER, STRANGER, report(1, UNIT, other, 50, 1));
-        leads.refuses(Reason.DOES_NOT_ADD_UP, AUNT, report(1, UNIT, other, 0, 1));
-        leads.refuses(Reason.FOREIGN_GROUP, AUNT, report(2, UNIT, other, 50, 1));
+        leads.assertRejects(Reason.STRANGER, OUTSIDER, report(1, UNIT, other, 50, 1));
+        leads.assertRejects(Reason.DOES_NOT_ADD_UP, UNIT_MEMBER, report(1, UNIT, other, 0, 1));
+        leads.assertRejects(Reason.FOREIGN_GROUP, UNIT_MEMBER, report(2, UNIT, other, 50, 1));
     }
 
     @Test
-    void answersToNoQuestionAreRefused() {
+    void rejectsUnsolicitedCountResponses() {
         Scene scene = Scene.follower();
-        scene.refuses(
+        scene.assertRejects(
                 Reason.UNASKED,
-                STRANGER,
+                OUTSIDER,
                 new TreeMessage.Counted(7, 1, 1, new Summary(100_000, 900, 0, 0, 0, 0, 1, false)));
-        scene.refuses(Reason.UNASKED, STRANGER, new TreeMessage.Pointer(7, contact(STRANGER)));
+        scene.assertRejects(Reason.UNASKED, OUTSIDER, new TreeMessage.Pointer(7, contact(OUTSIDER)));
     }
 
     @Test
-    void whoLooksForAGroupIsSentElsewhereOnlyByWhomItAsked() {
-        Scene scene = Scene.seeker(COUSIN);
-        TreeMessage.Referral referral = new TreeMessage.Referral(0, List.of(contact(AUNT)));
-        scene.refuses(Reason.UNASKED, STRANGER, referral);
-        scene.hear(COUSIN, referral);
+    void aJoiningAgentFollowsOnlySolicitedReferrals() {
+        Scene scene = Scene.seeker(UNIT_LEADER);
+        TreeMessage.Referral referral = new TreeMessage.Referral(0, List.of(contact(UNIT_MEMBER)));
+        scene.assertRejects(Reason.UNASKED, OUTSIDER, referral);
+        scene.receive(UNIT_LEADER, referral);
         assertEquals(
                 List.of(new Message.Extension(TreeCodec.write(new TreeMessage.Seek(contact(0), Zone.NONE)))),
-                scene.rig.saidTo(Swarm.address(AUNT)));
+                scene.rig.saidTo(Swarm.address(UNIT_MEMBER)));
     }
 
     @Test
-    void whoLooksForAGroupIsSentOnByTheFirstAnswerOnly() {
-        Scene scene = Scene.seeker(COUSIN);
-        scene.hear(COUSIN, new TreeMessage.Referral(0, List.of(contact(AUNT))));
+    void aJoiningAgentFollowsOnlyTheFirstReferralOfAHop() {
+        Scene scene = Scene.seeker(UNIT_LEADER);
+        scene.receive(UNIT_LEADER, new TreeMessage.Referral(0, List.of(contact(UNIT_MEMBER))));
         scene.rig.said();
-        scene.hear(COUSIN, new TreeMessage.Referral(0, List.of(contact(STRANGER))));
+        scene.receive(UNIT_LEADER, new TreeMessage.Referral(0, List.of(contact(OUTSIDER))));
         assertEquals(List.of(), scene.rig.said());
     }
 
     @Test
-    void whoLooksForAGroupJoinsWhoOffersItsOwn() {
-        Scene scene = Scene.seeker(COUSIN);
+    void aJoiningAgentJoinsAResponderThatOffersItsOwnGroup() {
+        Scene scene = Scene.seeker(UNIT_LEADER);
         scene.rig.said();
-        scene.hear(COUSIN, new TreeMessage.Referral(0, List.of(contact(COUSIN))));
+        scene.receive(UNIT_LEADER, new TreeMessage.Referral(0, List.of(contact(UNIT_LEADER))));
         assertEquals(
                 List.of(Message.Join.class),
-                scene.rig.saidTo(Swarm.address(COUSIN)).stream()
+                scene.rig.saidTo(Swarm.address(UNIT_LEADER)).stream()
                         .map(Message::getClass)
                         .toList());
     }
 
     @Test
-    void whoIsAtHomeIsNotSentAway() {
+    void aMemberInItsOwnZoneIgnoresReferrals() {
         Scene scene = Scene.follower();
-        scene.hear(LEADER, new TreeMessage.Referral(7, List.of(contact(AUNT))));
+        scene.receive(LEADER, new TreeMessage.Referral(7, List.of(contact(UNIT_MEMBER))));
         assertEquals(GROUP, scene.group(0));
     }
 
     @Test
-    void whoIsNoMemberCannotLeave() {
+    void acceptsADepartureOnlyFromAMemberOfThatGroup() {
         Scene scene = Scene.follower();
-        scene.refuses(Reason.STRANGER, STRANGER, new TreeMessage.Left(GROUP));
-        scene.refuses(Reason.FOREIGN_GROUP, MATE, new TreeMessage.Left(GROUP + 1));
-        scene.hear(MATE, new TreeMessage.Left(GROUP));
-        assertEquals(Status.LEFT, scene.rig.status(MATE));
+        scene.assertRejects(Reason.STRANGER, OUTSIDER, new TreeMessage.Left(GROUP));
+        scene.assertRejects(Reason.FOREIGN_GROUP, PEER, new TreeMessage.Left(GROUP + 1));
+        scene.receive(PEER, new TreeMessage.Left(GROUP));
+        assertEquals(Status.LEFT, scene.rig.status(PEER));
     }
 
     @Test
-    void theBeginningOfAMessageIsNone() {
+    void rejectsTruncatedMessages() {
         Scene scene = Scene.follower();
         List<TreeMessage> whole = List.of(
-                founding(0, GROUP, FOUNDED, 1),
-                merger(GROUP, 0),
+                split(0, GROUP, FOUNDED, 1),
+                merge(GROUP, 0),
                 report(GROUP, 1),
-                hail(3, group(FOUNDED, 0, LEADER)),
+                discovery(3, group(FOUNDED, 0, LEADER)),
                 new TreeMessage.Left(GROUP),
                 new TreeMessage.Above(1, 1, true, group(UNIT, 1, LEADER)));
         for (TreeMessage message : whole) {
             byte[] bytes = TreeCodec.write(message).toArray();
             for (int length = 1; length < bytes.length; length++) {
-                scene.refuses(Reason.MALFORMED, LEADER, Bytes.of(Arrays.copyOf(bytes, length)));
+                scene.assertRejects(Reason.MALFORMED, LEADER, Bytes.of(Arrays.copyOf(bytes, length)));
             }
         }
     }

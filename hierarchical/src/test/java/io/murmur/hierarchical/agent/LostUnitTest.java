@@ -1,8 +1,8 @@
 package io.murmur.hierarchical.agent;
 
-import static io.murmur.hierarchical.testing.Scene.AUNT;
-import static io.murmur.hierarchical.testing.Scene.COUSIN;
 import static io.murmur.hierarchical.testing.Scene.UNIT;
+import static io.murmur.hierarchical.testing.Scene.UNIT_LEADER;
+import static io.murmur.hierarchical.testing.Scene.UNIT_MEMBER;
 import static io.murmur.hierarchical.testing.Scene.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Agent 0 leads a group, and hears nothing from the leader of its unit. */
+/** Agent 0 leads a group, and receives no heartbeats from the leader of its unit. */
 class LostUnitTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long OTHER = UNIT + 1;
     /** The node of the other unit. */
-    private static final int STEPMOTHER = 50;
+    private static final int OTHER_NODE = 50;
 
     private static final int REPORTS = 8;
 
@@ -34,11 +34,15 @@ class LostUnitTest {
     /** The unit with many nodes. The first of them leads it. */
     private static Descriptor unit() {
         return new Descriptor(
-                UNIT, 1, 10, 1, group(UNIT, 1, AUNT, COUSIN, 40, 41, 42, 43).nodes());
+                UNIT,
+                1,
+                10,
+                1,
+                group(UNIT, 1, UNIT_MEMBER, UNIT_LEADER, 40, 41, 42, 43).nodes());
     }
 
-    /** Returns the agents that were sent a kind of message since the last call. */
-    private List<Address> told(Class<? extends TreeMessage> kind) {
+    /** Returns the recipients of a kind of message since the last call. */
+    private List<Address> recipients(Class<? extends TreeMessage> kind) {
         return scene.rig.host().takeSent().stream()
                 .filter(sent -> sent.messages().stream().anyMatch(message -> is(message, kind)))
                 .map(RecordingHost.Sent::to)
@@ -46,40 +50,41 @@ class LostUnitTest {
     }
 
     private static boolean is(Message message, Class<? extends TreeMessage> kind) {
-        return message instanceof Message.Extension said && kind.isInstance(TreeCodec.read(said.body()));
+        return message instanceof Message.Extension extension && kind.isInstance(TreeCodec.read(extension.body()));
     }
 
-    /** Returns the agents that get its reports. Between two reports it is told how far up leaders are heard of. */
+    /** Returns the recipients of its reports, while it receives updates with this reach. */
     private List<Address> reportsTo(int reach) {
         List<Address> to = new ArrayList<>();
         scene.rig.run(5 * SECOND);
-        told(TreeMessage.Report.class);
+        recipients(TreeMessage.Report.class);
         while (to.size() < REPORTS) {
-            scene.hear(COUSIN, new TreeMessage.Above(1, reach, false, unit()));
+            scene.receive(UNIT_LEADER, new TreeMessage.Above(1, reach, false, unit()));
             scene.rig.run(SECOND / 2);
-            to.addAll(told(TreeMessage.Report.class));
+            to.addAll(recipients(TreeMessage.Report.class));
         }
         return to;
     }
 
     @Test
-    void itReportsToTheLeaderThatItIsToldTheUnitHas() {
-        assertEquals(Set.of(Swarm.address(AUNT)), Set.copyOf(reportsTo(1)));
+    void reportsToTheFirstNodeWhileUpdatesConfirmALeader() {
+        assertEquals(Set.of(Swarm.address(UNIT_MEMBER)), Set.copyOf(reportsTo(1)));
     }
 
     @Test
-    void itReportsToAnyWhoSpeakForTheUnitAsLongAsNobodyKnowsOfALeader() {
+    void reportsToRandomNodesWhileNoLeaderIsKnown() {
         List<Address> to = reportsTo(0);
         assertTrue(Set.copyOf(to).size() > 2, "reports to " + to);
     }
 
     @Test
-    void itLooksForTheSwarmWhereThoseAreWhoSpokeForTheUnitThatItWasBelowBefore() {
-        scene.hear(COUSIN, new TreeMessage.Merger(UNIT, 9, group(OTHER, 1, STEPMOTHER)));
+    void sendsDiscoveryToTheNodesOfItsFormerUnit() {
+        scene.receive(UNIT_LEADER, new TreeMessage.Merge(UNIT, 9, group(OTHER, 1, OTHER_NODE)));
         assertEquals(OTHER, scene.group(1));
-        told(TreeMessage.Hail.class);
+        recipients(TreeMessage.Discovery.class);
         scene.rig.run(15 * SECOND);
         assertEquals(
-                Set.of(Swarm.address(STEPMOTHER), Swarm.address(COUSIN)), Set.copyOf(told(TreeMessage.Hail.class)));
+                Set.of(Swarm.address(OTHER_NODE), Swarm.address(UNIT_LEADER)),
+                Set.copyOf(recipients(TreeMessage.Discovery.class)));
     }
 }

@@ -1,4 +1,4 @@
-/** Of an agent's part in the tree. */
+/** Tests of the kernel's entry point. */
 @NullMarked
 package io.murmur.hierarchical.agent;
 

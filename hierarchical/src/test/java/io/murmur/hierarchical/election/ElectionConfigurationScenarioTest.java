@@ -11,55 +11,55 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The configuration follows the members that hosts see, in steps that a quorum agrees to. */
+/** The configuration follows the observed membership, in steps that a quorum acknowledges. */
 class ElectionConfigurationScenarioTest {
-    private static Group settled(long seed, int size, int strangers) {
-        Group group = new Group(seed, size, strangers, Group.Traits.even());
+    private static Group settled(long seed, int size, int outsiders) {
+        Group group = new Group(seed, size, outsiders, Group.Traits.even());
         assertTrue(group.runUntil(() -> group.leader().isPresent(), 4 * Group.SECOND));
         group.runFor(Group.SECOND);
         return group;
     }
 
-    private static void tellAll(Group group, Ids seen) {
+    private static void setMembers(Group group, Ids seen) {
         group.nodes().forEach(node -> node.members(seen));
     }
 
     @Test
-    void aMinorityThatBuriedTheOthersElectsNobody() {
+    void aMinorityThatConsidersTheOthersDeadElectsNoLeader() {
         for (long seed = 0; seed < 40; seed++) {
             Group group = settled(seed, 5, 0);
             long old = group.leader().orElseThrow().id;
-            long mate = old % 5 + 1;
-            Set<Long> minority = Set.of(old, mate);
+            long peer = old % 5 + 1;
+            Set<Long> minority = Set.of(old, peer);
             Set<Long> majority = new HashSet<>(Set.of(1L, 2L, 3L, 4L, 5L));
             majority.removeAll(minority);
-            group.links().part(minority, majority);
-            minority.forEach(id -> group.node(id).members(Ids.of(old, mate)));
+            group.links().partition(minority, majority);
+            minority.forEach(id -> group.node(id).members(Ids.of(old, peer)));
             group.runFor(20 * Group.SECOND);
             minority.forEach(id -> assertFalse(group.node(id).acts()));
             assertTrue(majority.contains(group.leader().orElseThrow().id), "seed " + seed);
-            group.links().mend();
-            tellAll(group, Group.ids(5));
+            group.links().heal();
+            setMembers(group, Group.ids(5));
             group.runFor(2 * Group.SECOND);
             assertTrue(group.agrees());
         }
     }
 
-    /** Two of three members were a quorum. The group has grown to five since then, and one of the two knows it. */
+    /** Two of three members were a quorum. The group has since grown to five, and one of the two knows it. */
     @Test
-    void whoMissedChangesIsNotElectedInAConfigurationThatIsOver() {
+    void aMemberCannotWinInAnObsoleteConfiguration() {
         for (long seed = 0; seed < 40; seed++) {
             Group group = settled(seed, 3, 2);
             Node leader = group.leader().orElseThrow();
-            long mate = leader.id % 3 + 1;
-            long late = mate % 3 + 1;
-            group.links().part(Set.of(late), Set.of(leader.id, mate, 4L, 5L));
-            tellAll(group, Group.ids(5));
+            long peer = leader.id % 3 + 1;
+            long late = peer % 3 + 1;
+            group.links().partition(Set.of(late), Set.of(leader.id, peer, 4L, 5L));
+            setMembers(group, Group.ids(5));
             assertTrue(group.runUntil(
                     () -> leader.election().configuration().members().size() == 5, 4 * Group.SECOND));
             group.runFor(Group.SECOND);
-            group.links().mend();
-            group.links().part(Set.of(late, mate), Set.of(leader.id, 4L, 5L));
+            group.links().heal();
+            group.links().partition(Set.of(late, peer), Set.of(leader.id, 4L, 5L));
             group.runFor(10 * Group.SECOND);
             assertTrue(leader.acts(), "seed " + seed);
         }
@@ -68,21 +68,21 @@ class ElectionConfigurationScenarioTest {
     @Test
     void theGroupGrowsAndShrinksToWhatItsLeaderSees() {
         Group group = settled(3, 4, 5);
-        tellAll(group, Group.ids(9));
+        setMembers(group, Group.ids(9));
         group.runFor(4 * Group.SECOND);
         Node leader = group.leader().orElseThrow();
         assertEquals(Group.ids(9), leader.election().configuration().members());
         assertTrue(group.agrees());
         Ids fewer = Ids.of(leader.id, leader.id % 9 + 1, (leader.id + 1) % 9 + 1);
-        tellAll(group, fewer);
+        setMembers(group, fewer);
         group.runFor(4 * Group.SECOND);
         assertEquals(fewer.sorted(), leader.election().configuration().members());
         assertTrue(leader.acts());
     }
 
-    /** The dead count until a configuration leaves them out. */
+    /** Dead members count until a configuration removes them. */
     @Test
-    void aMajorityMayGoOnWithoutItsDead() {
+    void aMajorityRemovesDeadMembersAndToleratesAnotherFailure() {
         Group group = settled(7, 5, 0);
         Node leader = group.leader().orElseThrow();
         group.node(leader.id % 5 + 1).crash();
@@ -91,7 +91,7 @@ class ElectionConfigurationScenarioTest {
                 .filter(Node::up)
                 .mapToLong(node -> node.id)
                 .toArray());
-        tellAll(group, living);
+        setMembers(group, living);
         group.runFor(3 * Group.SECOND);
         assertEquals(living, leader.election().configuration().members());
         leader.crash();
@@ -99,19 +99,19 @@ class ElectionConfigurationScenarioTest {
     }
 
     @Test
-    void whoIsNoMemberNeitherStandsNorLeads() {
+    void aNonMemberNeverCampaigns() {
         Group group = settled(5, 3, 1);
-        Node stranger = group.node(4);
-        stranger.members(Group.ids(4));
+        Node outsider = group.node(4);
+        outsider.members(Group.ids(4));
         group.runFor(5 * Group.SECOND);
-        assertEquals(ElectionState.FOLLOWER, stranger.election().state());
-        assertEquals(0, stranger.election().term());
+        assertEquals(ElectionState.FOLLOWER, outsider.election().state());
+        assertEquals(0, outsider.election().term());
     }
 
     @Test
     void aMemberThatLostItsDiskIsCountedAndDoesNotVote() {
         Group group = settled(6, 3, 0);
-        tellAll(group, Group.ids(3));
+        setMembers(group, Group.ids(3));
         Node leader = group.leader().orElseThrow();
         Node lost = group.node(leader.id % 3 + 1);
         lost.restartWithoutDisk();
@@ -126,11 +126,11 @@ class ElectionConfigurationScenarioTest {
     }
 
     @Test
-    void aRestartedMemberVotesForNobodyBeforeWhatItMayHaveGrantedIsOver() {
+    void aRestartedMemberWaitsOneLeaseBeforeVoting() {
         for (long seed = 0; seed < 40; seed++) {
             Group group = settled(seed, 3, 0);
             Node leader = group.leader().orElseThrow();
-            group.links().part(Set.of(leader.id), Set.of(leader.id % 3 + 1, (leader.id + 1) % 3 + 1));
+            group.links().partition(Set.of(leader.id), Set.of(leader.id % 3 + 1, (leader.id + 1) % 3 + 1));
             group.nodes().stream().filter(node -> node != leader).forEach(Node::restart);
             assertTrue(group.runUntil(
                     () -> group.leader().filter(node -> node != leader).isPresent(), 4 * Group.SECOND));

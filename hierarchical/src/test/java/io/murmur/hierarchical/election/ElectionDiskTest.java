@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.testing.Desk;
+import io.murmur.hierarchical.testing.RecordingElectionHost;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Electorate;
 import io.murmur.hierarchical.wire.Ids;
@@ -14,15 +14,15 @@ import io.murmur.protocol.host.SeededRandom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A member whose disk is full says nothing that it would have to remember. */
+/** A member with a full disk sends nothing that depends on unpersisted state. */
 class ElectionDiskTest {
     private static final long GROUP = 5;
     private static final ElectionSettings SETTINGS = ElectionSettings.lan();
     private static final Ids MEMBERS = Ids.of(1, 2, 3);
 
-    private final Desk desk = new Desk();
+    private final RecordingElectionHost host = new RecordingElectionHost();
     private final Election member = new Election(
-            GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS)), new SeededRandom(1), desk);
+            GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS)), new SeededRandom(1), host);
     private long nowNanos = 1_000;
 
     ElectionDiskTest() {
@@ -30,114 +30,114 @@ class ElectionDiskTest {
     }
 
     @Test
-    void aVoteThatIsNotOnDiskIsNotGivenHoweverOftenItIsAskedFor() {
-        ElectionMessage ask = new ElectionMessage.Vote(GROUP, 1, 2, Slice.NONE, new Stamp(0, 1));
-        desk.failing = true;
+    void grantsNoVoteUntilItIsPersisted() {
+        ElectionMessage request = new ElectionMessage.Vote(GROUP, 1, 2, Slice.NONE, new Stamp(0, 1));
+        host.failing = true;
         for (int i = 0; i < 3; i++) {
-            member.receive(nowNanos, 2, ask);
+            member.receive(nowNanos, 2, request);
         }
-        assertEquals(List.of(), desk.sent);
+        assertEquals(List.of(), host.sent);
         assertEquals(0, member.term());
-        desk.failing = false;
-        member.receive(nowNanos, 2, ask);
-        assertEquals(List.of(new ElectionMessage.VoteAnswer(GROUP, 1, 1, true)), desk.sent);
-        assertEquals(List.of(List.of(1L, 2L)), desk.kept);
+        host.failing = false;
+        member.receive(nowNanos, 2, request);
+        assertEquals(List.of(new ElectionMessage.VoteAnswer(GROUP, 1, 1, true)), host.sent);
+        assertEquals(List.of(List.of(1L, 2L)), host.persisted);
     }
 
     @Test
-    void aVoteThatWasNotGivenIsFreeForAnother() {
-        desk.failing = true;
+    void anUnpersistedVoteCanGoToAnotherCandidate() {
+        host.failing = true;
         member.receive(nowNanos, 2, new ElectionMessage.Vote(GROUP, 1, 2, Slice.NONE, new Stamp(0, 1)));
-        desk.failing = false;
+        host.failing = false;
         member.receive(nowNanos, 3, new ElectionMessage.Vote(GROUP, 1, 3, Slice.NONE, new Stamp(0, 1)));
-        assertEquals(List.of(new ElectionMessage.VoteAnswer(GROUP, 1, 1, true)), desk.sent);
-        assertEquals(List.of(3L), desk.sentTo);
+        assertEquals(List.of(new ElectionMessage.VoteAnswer(GROUP, 1, 1, true)), host.sent);
+        assertEquals(List.of(3L), host.sentTo);
     }
 
     @Test
-    void aLeaderOfATermThatIsNotOnDiskIsFollowedButGrantedNoLease() {
-        desk.failing = true;
+    void followsButGrantsNoLeaseUntilTheTermIsPersisted() {
+        host.failing = true;
         member.receive(nowNanos, 2, heartbeat(1));
         assertEquals(2, member.leader());
-        assertEquals(List.of(), desk.sent);
-        assertEquals(List.of(ElectionRefusal.ABSTAINS), desk.refusals());
-        desk.failing = false;
+        assertEquals(List.of(), host.sent);
+        assertEquals(List.of(ElectionRefusal.ABSTAINS), host.rejections());
+        host.failing = false;
         member.receive(nowNanos, 2, heartbeat(2));
-        assertEquals(List.of(new ElectionMessage.HeartbeatAck(GROUP, 4, 2, new Stamp(0, 1), 50)), desk.sent);
+        assertEquals(List.of(new ElectionMessage.HeartbeatAck(GROUP, 4, 2, new Stamp(0, 1), 50)), host.sent);
     }
 
     @Test
-    void aConfigurationThatIsNotOnDiskIsNotHeld() {
+    void doesNotAdoptAnUnpersistedConfiguration() {
         member.receive(nowNanos, 2, heartbeat(1));
-        desk.clear();
-        desk.failing = true;
+        host.clear();
+        host.failing = true;
         Electorate next = Electorate.of(Ids.of(1, 2, 3, 4));
-        ElectionMessage news =
+        ElectionMessage heartbeat =
                 new ElectionMessage.Heartbeat(GROUP, 4, 2, Slice.NONE, 2, SETTINGS.leaseNanos(), 2, Ids.NONE, next);
-        member.receive(nowNanos, 2, news);
+        member.receive(nowNanos, 2, heartbeat);
         assertEquals(MEMBERS, member.configuration().members());
-        assertEquals(List.of(new ElectionMessage.HeartbeatAck(GROUP, 4, 2, new Stamp(0, 1), 50)), desk.sent);
+        assertEquals(List.of(new ElectionMessage.HeartbeatAck(GROUP, 4, 2, new Stamp(0, 1), 50)), host.sent);
     }
 
     @Test
-    void doesNotStandWithoutAVoteOfItsOwnOnDiskAndTriesAgain() {
-        desk.failing = true;
+    void retriesACampaignWhoseOwnVoteWasNotPersisted() {
+        host.failing = true;
         winPreVote();
         assertEquals(ElectionState.FOLLOWER, member.state());
         assertEquals(0, member.term());
-        desk.failing = false;
+        host.failing = false;
         winPreVote();
         assertEquals(ElectionState.CANDIDATE, member.state());
     }
 
     @Test
-    void aLeaderSaysNothingBeforeItsConfigurationIsOnDisk() {
+    void aLeaderSendsNothingUntilItsConfigurationIsPersisted() {
         winPreVote();
-        desk.clear();
-        desk.failing = true;
+        host.clear();
+        host.failing = true;
         member.receive(nowNanos, 2, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
         assertEquals(ElectionState.LEADER, member.state());
-        assertEquals(List.of(), desk.sent);
-        desk.failing = false;
+        assertEquals(List.of(), host.sent);
+        host.failing = false;
         nowNanos += SETTINGS.heartbeatNanos() / 4;
-        member.fire(nowNanos, desk.token());
-        assertEquals(2, desk.sent.size());
+        member.fire(nowNanos, host.token());
+        assertEquals(2, host.sent.size());
         acknowledge();
         assertTrue(member.acts(nowNanos));
     }
 
     @Test
-    void aLeaderThatCannotKeepTheNextConfigurationLeavesTheLeadToAnother() {
+    void aLeaderThatCannotPersistAConfigurationTransfersLeadership() {
         winPreVote();
         member.receive(nowNanos, 2, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
         acknowledge();
-        desk.failing = true;
+        host.failing = true;
         member.members(nowNanos, Ids.of(1, 2, 3, 4));
         long stuckNanos = nowNanos;
         while (member.state() == ElectionState.LEADER) {
             nowNanos += SETTINGS.heartbeatNanos() / 2;
-            member.fire(nowNanos, desk.token());
+            member.fire(nowNanos, host.token());
             acknowledge();
-            assertTrue(nowNanos - stuckNanos < 2 * SETTINGS.leaseNanos(), "it leads on");
+            assertTrue(nowNanos - stuckNanos < 2 * SETTINGS.leaseNanos(), "still the leader");
         }
         assertTrue(nowNanos - stuckNanos >= SETTINGS.leaseNanos(), "a disk may be slow");
-        assertTrue(desk.sent.stream().anyMatch(sent -> sent instanceof ElectionMessage.Transfer));
+        assertTrue(host.sent.stream().anyMatch(sent -> sent instanceof ElectionMessage.Transfer));
         assertFalse(member.acts(nowNanos));
     }
 
-    /** The others answer that it could win. */
+    /** Times out, and grants the pre-vote. */
     private void winPreVote() {
         while (member.state() != ElectionState.PRE_CANDIDATE) {
             nowNanos += SETTINGS.leaseNanos();
-            member.fire(nowNanos, desk.token());
+            member.fire(nowNanos, host.token());
         }
-        ElectionMessage.PreVote asked = (ElectionMessage.PreVote) desk.sent.getLast();
-        member.receive(nowNanos, 2, new ElectionMessage.PreVoteAnswer(GROUP, asked.term(), asked.attempt(), 0, true));
+        ElectionMessage.PreVote asked = (ElectionMessage.PreVote) host.sent.getLast();
+        member.receive(nowNanos, 2, new ElectionMessage.PreVoteResponse(GROUP, asked.term(), asked.attempt(), 0, true));
     }
 
     private void acknowledge() {
-        for (int i = desk.sent.size() - 1; i >= 0; i--) {
-            if (desk.sent.get(i) instanceof ElectionMessage.Heartbeat heartbeat) {
+        for (int i = host.sent.size() - 1; i >= 0; i--) {
+            if (host.sent.get(i) instanceof ElectionMessage.Heartbeat heartbeat) {
                 for (long from = 2; from <= 3; from++) {
                     member.receive(
                             nowNanos,

@@ -11,17 +11,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Groups that are founded at once, and their first leaders. */
+/** The first election of a newly founded group. */
 class ElectionFoundingScenarioTest {
     private static final int RUNS = 20;
     private static final long BOUND_NANOS = 4 * Group.SECOND;
 
-    /**
-     * It takes two round trips for the votes and one for a heartbeat, each through relays. Nobody else stands so soon.
-     */
+    /** Pre-vote, vote and heartbeat take one round trip each, through relays. No other member campaigns that early. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 10, 50, 100})
-    void whoIsFirstLeadsAfterAFewRoundTrips(int size) {
+    void theInitialCandidateLeadsWithinAFewRoundTrips(int size) {
         for (long seed = 0; seed < RUNS; seed++) {
             long first = 1 + seed % size;
             Group group = new Group(seed, size, Group.Traits.ledBy(_ -> first));
@@ -32,9 +30,9 @@ class ElectionFoundingScenarioTest {
         }
     }
 
-    /** The founders are told one after the other. Those that are told early do not compete with the first candidate. */
+    /** Founders start one after another. The early ones do not compete with the initial candidate. */
     @Test
-    void whoIsFirstLeadsThoughTheOthersBeginLater() {
+    void theInitialCandidateWinsEvenIfOthersStartLate() {
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = new Group(seed, 60, Group.Traits.ledBy(_ -> 3));
             group.nodes().stream().filter(node -> node.id > 20).forEach(Node::crash);
@@ -45,9 +43,9 @@ class ElectionFoundingScenarioTest {
         }
     }
 
-    /** They stand after the lease that they granted to it. */
+    /** They campaign once the lease that they granted to it expires. */
     @Test
-    void othersTakeOverIfWhoIsFirstDoesNotRun() {
+    void othersTakeOverIfTheInitialCandidateIsDown() {
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = new Group(seed, 10, Group.Traits.ledBy(_ -> 3));
             group.node(3).crash();
@@ -57,7 +55,7 @@ class ElectionFoundingScenarioTest {
     }
 
     @Test
-    void whoIsFirstIsAnyMemberOnceTheGroupWasLed() {
+    void theInitialCandidateHasNoPrivilegeAfterTheFirstTerm() {
         Group group = new Group(1, 5, Group.Traits.ledBy(_ -> 3));
         assertTrue(group.runUntil(group::agrees, Group.SECOND));
         group.node(3).crash();
@@ -72,7 +70,7 @@ class ElectionFoundingScenarioTest {
     }
 
     @Test
-    void foundersWhoDisagreeAboutWhoIsFirstElectOneAllTheSame() {
+    void foundersWithDifferentInitialCandidatesStillElectALeader() {
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = new Group(seed, 7, Group.Traits.ledBy(id -> id));
             assertTrue(group.runUntil(group::agrees, BOUND_NANOS), "seed " + seed);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.testing.Desk;
+import io.murmur.hierarchical.testing.RecordingElectionHost;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.Slice;
@@ -15,27 +15,24 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * How long a leader acts, and which acknowledgements count. It is member 1 of 1..12, and speaks to three slices, each
- * through a relay.
- */
+/** How long a lease lasts, and which acknowledgements renew it. The leader is member 1 of 12, with three relays. */
 class ElectionLeaseTest {
     private static final long GROUP = 5;
     private static final ElectionSettings SETTINGS = ElectionSettings.lan();
     private static final Ids MEMBERS = Ids.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
 
-    private final Desk desk = new Desk();
+    private final RecordingElectionHost host = new RecordingElectionHost();
     private final Election leader = new Election(
-            GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS, 1)), new SeededRandom(1), desk);
+            GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS, 1)), new SeededRandom(1), host);
     private long nowNanos = 1_000;
 
     ElectionLeaseTest() {
         leader.start(nowNanos);
-        leader.fire(nowNanos, desk.token());
+        leader.fire(nowNanos, host.token());
         for (long from = 2; from <= 7; from++) {
-            leader.receive(nowNanos, from, new ElectionMessage.PreVoteAnswer(GROUP, 1, 1, 0, true));
+            leader.receive(nowNanos, from, new ElectionMessage.PreVoteResponse(GROUP, 1, 1, 0, true));
         }
-        desk.clear();
+        host.clear();
         for (long from = 2; from <= 7; from++) {
             leader.receive(nowNanos, from, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
         }
@@ -43,7 +40,7 @@ class ElectionLeaseTest {
     }
 
     private List<ElectionMessage.Heartbeat> heartbeats() {
-        return desk.sent.stream()
+        return host.sent.stream()
                 .filter(message -> message instanceof ElectionMessage.Heartbeat)
                 .map(message -> (ElectionMessage.Heartbeat) message)
                 .toList();
@@ -52,26 +49,26 @@ class ElectionLeaseTest {
     private ElectionMessage answer(ElectionMessage.Heartbeat heartbeat, long relay, int number) {
         Slice slice = heartbeat.slice();
         List<ElectionMessage.Ack> acks = IntStream.range(0, MEMBERS.size())
-                .filter(place -> slice.contains(place) || MEMBERS.at(place) == relay)
-                .mapToObj(place -> new ElectionMessage.Ack(place, 50, true))
+                .filter(index -> slice.contains(index) || MEMBERS.at(index) == relay)
+                .mapToObj(index -> new ElectionMessage.Ack(index, 50, true))
                 .toList();
         return new ElectionMessage.HeartbeatAcks(GROUP, 1, heartbeat.round(), number, acks);
     }
 
-    private void refuses(long from, ElectionMessage message) {
-        desk.events.clear();
+    private void assertRejects(long from, ElectionMessage message) {
+        host.events.clear();
         leader.receive(nowNanos, from, message);
-        assertEquals(List.of(ElectionRefusal.UNASKED), desk.refusals());
+        assertEquals(List.of(ElectionRefusal.UNASKED), host.rejections());
         assertFalse(leader.acts(nowNanos));
     }
 
     @Test
-    void actsOnTheWordOfRelaysFromWhenItSentTheHeartbeat() {
+    void aRelayedLeaseCountsFromWhenTheHeartbeatWasSent() {
         long sentNanos = nowNanos;
         nowNanos += 20_000_000;
         for (int i = 0; i < 2; i++) {
             assertFalse(leader.acts(nowNanos));
-            long relay = desk.sentTo.get(i);
+            long relay = host.sentTo.get(i);
             leader.receive(nowNanos, relay, answer(heartbeats().get(i), relay, 1));
         }
         assertTrue(leader.acts(sentNanos + SETTINGS.actingNanos() - 1));
@@ -79,12 +76,12 @@ class ElectionLeaseTest {
     }
 
     @Test
-    void anAnswerToAnEarlierRoundProlongsNothing() {
+    void aRelayedAckOfAnEarlierRoundDoesNotExtendTheLease() {
         List<ElectionMessage.Heartbeat> first = heartbeats();
-        List<Long> relays = List.copyOf(desk.sentTo);
+        List<Long> relays = List.copyOf(host.sentTo);
         long sentNanos = nowNanos;
         nowNanos += SETTINGS.heartbeatNanos();
-        leader.fire(nowNanos, desk.token());
+        leader.fire(nowNanos, host.token());
         for (int i = 0; i < 2; i++) {
             leader.receive(nowNanos, relays.get(i), answer(first.get(i), relays.get(i), 1));
         }
@@ -93,7 +90,7 @@ class ElectionLeaseTest {
     }
 
     @Test
-    void anAcknowledgementOfAnEarlierRoundProlongsNothing() {
+    void aDirectAckOfAnEarlierRoundDoesNotExtendTheLease() {
         long sentNanos = nowNanos;
         beat();
         allAcknowledge(new Stamp(1, 1));
@@ -102,7 +99,7 @@ class ElectionLeaseTest {
     }
 
     @Test
-    void anAcknowledgementThatIsOlderThanALeaseIsNotWaitedFor() {
+    void rejectsAcksOfRoundsOlderThanALease() {
         for (int round = 1; round <= 4; round++) {
             for (long from = 2; from <= 12; from++) {
                 leader.receive(nowNanos, from, new ElectionMessage.HeartbeatAck(GROUP, 1, round, new Stamp(1, 1), 50));
@@ -110,11 +107,11 @@ class ElectionLeaseTest {
             beat();
         }
         assertTrue(leader.acts(nowNanos));
-        desk.events.clear();
+        host.events.clear();
         leader.receive(nowNanos, 2, new ElectionMessage.HeartbeatAck(GROUP, 1, 3, new Stamp(1, 1), 50));
-        assertEquals(List.of(), desk.refusals());
+        assertEquals(List.of(), host.rejections());
         leader.receive(nowNanos, 2, new ElectionMessage.HeartbeatAck(GROUP, 1, 2, new Stamp(1, 1), 50));
-        assertEquals(List.of(ElectionRefusal.UNASKED), desk.refusals());
+        assertEquals(List.of(ElectionRefusal.UNASKED), host.rejections());
     }
 
     private void allAcknowledge(Stamp holding) {
@@ -124,7 +121,7 @@ class ElectionLeaseTest {
     }
 
     @Test
-    void whoHoldsThatNumberOfAnotherTermDoesNotHoldTheConfiguration() {
+    void aStampFromAnotherTermDoesNotCommitTheConfiguration() {
         allAcknowledge(new Stamp(0, 1));
         assertTrue(leader.acts(nowNanos));
         leader.members(nowNanos, MEMBERS.without(2));
@@ -135,15 +132,15 @@ class ElectionLeaseTest {
     }
 
     @Test
-    void whatIsSentAgainThroughAnotherRelayCountsFromTheRoundsBeginning() {
+    void aResentHeartbeatCountsFromTheStartOfItsRound() {
         int before = heartbeats().size();
         long sentNanos = nowNanos;
         nowNanos += SETTINGS.heartbeatNanos() / 4;
-        leader.fire(nowNanos, desk.token());
+        leader.fire(nowNanos, host.token());
         List<ElectionMessage.Heartbeat> again = heartbeats().subList(before, 2 * before);
         for (int i = 0; i < before; i++) {
-            long relay = desk.sentTo.get(before + i);
-            assertNotEquals(desk.sentTo.get(i), relay);
+            long relay = host.sentTo.get(before + i);
+            assertNotEquals(host.sentTo.get(i), relay);
             assertEquals(1, again.get(i).round());
             leader.receive(nowNanos, relay, answer(again.get(i), relay, 1));
         }
@@ -152,43 +149,43 @@ class ElectionLeaseTest {
     }
 
     @Test
-    void aRelayThatWasNotAskedGainsNothing() {
-        long relay = desk.sentTo.getFirst();
+    void rejectsAggregatedAcksFromAnUnassignedRelay() {
+        long relay = host.sentTo.getFirst();
         ElectionMessage.Heartbeat heartbeat = heartbeats().getFirst();
-        long mate = MEMBERS.at(heartbeat.slice().first());
-        refuses(mate, answer(heartbeat, mate, 1));
-        refuses(desk.sentTo.get(1), answer(heartbeat, relay, 1));
+        long peer = MEMBERS.at(heartbeat.slice().first());
+        assertRejects(peer, answer(heartbeat, peer, 1));
+        assertRejects(host.sentTo.get(1), answer(heartbeat, relay, 1));
     }
 
     @Test
-    void aRelaySpeaksForNobodyOutsideOfItsSliceAndInNoOtherConfiguration() {
-        long relay = desk.sentTo.getFirst();
+    void rejectsAggregatedAcksForAnotherSliceConfigurationOrRound() {
+        long relay = host.sentTo.getFirst();
         ElectionMessage.Heartbeat heartbeat = heartbeats().getFirst();
-        refuses(relay, answer(heartbeats().get(1), relay, 1));
-        refuses(relay, answer(heartbeat, relay, 2));
-        refuses(
+        assertRejects(relay, answer(heartbeats().get(1), relay, 1));
+        assertRejects(relay, answer(heartbeat, relay, 2));
+        assertRejects(
                 relay,
                 new ElectionMessage.HeartbeatAcks(
                         GROUP, 1, 2, 1, List.of(new ElectionMessage.Ack(MEMBERS.indexOf(relay), 50, true))));
     }
 
     private void beat() {
-        long token = desk.token();
-        desk.clear();
+        long token = host.token();
+        host.clear();
         nowNanos += SETTINGS.heartbeatNanos();
         leader.fire(nowNanos, token);
     }
 
-    /** The answers of two members do not count for others, although the places have changed. */
+    /** An acknowledgement is credited to the right member even though the indexes have shifted. */
     @Test
-    void placesAreThoseOfTheRoundsConfiguration() {
+    void acksIndexTheConfigurationOfTheirRound() {
         for (int i = 0; i < 3; i++) {
-            long relay = desk.sentTo.get(i);
+            long relay = host.sentTo.get(i);
             leader.receive(nowNanos, relay, answer(heartbeats().get(i), relay, 1));
         }
         beat();
         int round = heartbeats().getFirst().round();
-        long relay = desk.sentTo.get(1);
+        long relay = host.sentTo.get(1);
         leader.members(nowNanos, MEMBERS.without(2));
         assertEquals(new Stamp(1, 2), leader.configuration().stamp());
         ElectionMessage last = new ElectionMessage.HeartbeatAcks(

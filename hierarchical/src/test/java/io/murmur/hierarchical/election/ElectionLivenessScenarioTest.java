@@ -14,17 +14,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** There is a leader whenever a quorum can talk, and none otherwise. */
+/** A group has a leader whenever a quorum can communicate, and none otherwise. */
 class ElectionLivenessScenarioTest {
     private static final int RUNS = 40;
-    /** Leases end, drift included, and a few candidacies may collide. */
+    /** Allows for lease expiry with drift, and for a few split votes. */
     private static final long BOUND_NANOS = 4 * Group.SECOND;
 
     private static Group settled(long seed, int size) {
         SeededRandom rates = new SeededRandom(seed);
         double[] rate = rates(size, rates);
         Group group = new Group(seed, size, Group.Traits.of(_ -> 50, id -> rate[(int) id]));
-        assertTrue(group.runUntil(group::agrees, BOUND_NANOS), "seed " + seed + " elects nobody");
+        assertTrue(group.runUntil(group::agrees, BOUND_NANOS), "seed " + seed + " elects no leader");
         group.runFor(Group.SECOND);
         return group;
     }
@@ -46,7 +46,7 @@ class ElectionLivenessScenarioTest {
     }
 
     @Test
-    void whatIsLeftOfAGroupElectsALeaderIfItIsAMajority() {
+    void survivorsElectALeaderOnlyWhileTheyAreAMajority() {
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = settled(seed, 7);
             for (int i = 0; i < 3; i++) {
@@ -77,7 +77,7 @@ class ElectionLivenessScenarioTest {
             Node old = group.leader().orElseThrow();
             cutOff(group, old);
             assertTrue(group.runUntil(() -> old.election().state() != ElectionState.LEADER, BOUND_NANOS));
-            assertTrue(group.leader().isEmpty(), "seed " + seed + ": somebody led before it stepped down");
+            assertTrue(group.leader().isEmpty(), "seed " + seed + ": another member led before it stepped down");
             assertTrue(group.runUntil(() -> group.leader().isPresent(), BOUND_NANOS));
             assertTrue(old.events.stream()
                     .anyMatch(event -> event instanceof ElectionEvent.SteppedDown down
@@ -85,10 +85,7 @@ class ElectionLivenessScenarioTest {
         }
     }
 
-    /**
-     * The worst that drift can do: the leader's lease takes longest by its own clock, and the followers' leases are
-     * shortest.
-     */
+    /** The worst case of drift: the leader's clock is slowest, and the followers' clocks are fastest. */
     @Test
     void theSlowestLeaderHasSteppedDownBeforeTheFastestFollowersElect() {
         int slow = 0;
@@ -106,9 +103,12 @@ class ElectionLivenessScenarioTest {
         assertTrue(slow > RUNS / 2, "the slow one hardly ever led");
     }
 
-    /** The others hear it, and it hears nobody. The followers' leases go on until it gives up by itself. */
+    /**
+     * Its heartbeats arrive but the acknowledgements do not. The followers keep renewing their leases until it steps
+     * down.
+     */
     @Test
-    void aLeaderThatHearsNobodyStepsDown() {
+    void aLeaderThatReceivesNothingIsReplaced() {
         Group group = settled(4, 5);
         Node old = group.leader().orElseThrow();
         group.nodes().forEach(node -> group.links().cut(node.id, old.id));
@@ -120,11 +120,11 @@ class ElectionLivenessScenarioTest {
         Set<Long> others = new HashSet<>();
         group.nodes().forEach(each -> others.add(each.id));
         others.remove(node.id);
-        group.links().part(Set.of(node.id), others);
+        group.links().partition(Set.of(node.id), others);
     }
 
     @Test
-    void aMemberThatComesBackRaisesNoTermAndUnseatsNobody() {
+    void aReturningMemberDoesNotDisruptTheLeader() {
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = settled(seed, 5);
             Node leader = group.leader().orElseThrow();
@@ -132,7 +132,7 @@ class ElectionLivenessScenarioTest {
             cutOff(group, lonely);
             group.runFor(20 * Group.SECOND);
             assertTrue(lonely.events.stream().anyMatch(event -> event instanceof ElectionEvent.Asked));
-            group.links().mend();
+            group.links().heal();
             assertEquals(leader.election().term(), lonely.election().term());
             long term = leader.election().term();
             group.runFor(3 * Group.SECOND);
@@ -143,19 +143,19 @@ class ElectionLivenessScenarioTest {
     }
 
     @Test
-    void aMemberInAHigherTermIsTakenInByALeaderAboveIt() {
+    void theGroupMovesPastTheTermOfAMemberThatIsAhead() {
         Group group = settled(9, 3);
         Node leader = group.leader().orElseThrow();
         Node ahead = group.node(leader.id % 3 + 1);
         ahead.crash();
-        ahead.keep(40, HardState.NOBODY);
+        ahead.persist(40, HardState.NOBODY);
         ahead.restart();
         assertTrue(group.runUntil(group::agrees, BOUND_NANOS));
         assertTrue(group.leader().orElseThrow().election().term() > 40);
     }
 
     @Test
-    void followersWithoutALeadersHeartbeatAskEverLess() {
+    void aMinorityCampaignsAtALowRate() {
         Group group = settled(3, 5);
         group.node(1).crash();
         group.node(2).crash();
@@ -168,7 +168,7 @@ class ElectionLivenessScenarioTest {
     }
 
     @Test
-    void aHeartbeatIsOneDatagramAndItsAnswerForEachMember() {
+    void aHeartbeatCostsTwoDatagramsPerFollower() {
         Group group = new Group(5, 50, Group.Traits.even());
         group.runFor(2 * Group.SECOND);
         long before = group.datagrams();
@@ -177,7 +177,7 @@ class ElectionLivenessScenarioTest {
     }
 
     @Test
-    void leasesAreLostToLatencyAboveThemAndFoundAgain() {
+    void leadershipLapsesUnderExcessiveLatencyAndRecovers() {
         Group group = settled(6, 5);
         group.links().latencyNanosMin = 900 * Links.MILLI;
         group.links().latencyNanosMax = 1_200 * Links.MILLI;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.testing.Desk;
 import io.murmur.hierarchical.testing.Group;
 import io.murmur.hierarchical.testing.Node;
+import io.murmur.hierarchical.testing.RecordingElectionHost;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.Stamp;
@@ -19,26 +19,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the leader of a large group reaches members that no relay reaches. */
+/** The leader of a large group sends heartbeats directly to members that relays miss. */
 class ElectionReachTest {
     private static final long GROUP = 5;
     private static final ElectionSettings SETTINGS = ElectionSettings.lan();
     private static final Ids MEMBERS = Ids.of(LongStream.rangeClosed(1, 40).toArray());
     private static final int QUORUM = 21;
 
-    private final Desk desk = new Desk();
+    private final RecordingElectionHost host = new RecordingElectionHost();
     private final Election leader = new Election(
-            GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS, 1)), new SeededRandom(1), desk);
+            GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS, 1)), new SeededRandom(1), host);
     private long nowNanos = 1_000;
     private int round;
 
     ElectionReachTest() {
         leader.start(nowNanos);
-        leader.fire(nowNanos, desk.token());
+        leader.fire(nowNanos, host.token());
         for (long from = 2; from <= QUORUM; from++) {
-            leader.receive(nowNanos, from, new ElectionMessage.PreVoteAnswer(GROUP, 1, 1, 0, true));
+            leader.receive(nowNanos, from, new ElectionMessage.PreVoteResponse(GROUP, 1, 1, 0, true));
         }
-        desk.clear();
+        host.clear();
         for (long from = 2; from <= QUORUM; from++) {
             leader.receive(nowNanos, from, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
         }
@@ -46,67 +46,64 @@ class ElectionReachTest {
         round = 1;
     }
 
-    /**
-     * Members up to this one acknowledge the round, and the next one begins. Returns the members that get it without a
-     * relay.
-     */
-    private List<Long> apart(long last) {
+    /** Acknowledges the round for members up to {@code last}, and starts the next. Returns its direct recipients. */
+    private List<Long> direct(long last) {
         for (long from = 2; from <= last; from++) {
             leader.receive(nowNanos, from, new ElectionMessage.HeartbeatAck(GROUP, 1, round, new Stamp(1, 1), 50));
         }
         nowNanos += SETTINGS.heartbeatNanos();
-        long token = desk.token();
-        desk.clear();
+        long token = host.token();
+        host.clear();
         leader.fire(nowNanos, token);
         round++;
-        List<Long> apart = new ArrayList<>();
+        List<Long> direct = new ArrayList<>();
         List<Long> reached = new ArrayList<>();
-        for (int i = 0; i < desk.sent.size(); i++) {
-            ElectionMessage.Heartbeat heartbeat = (ElectionMessage.Heartbeat) desk.sent.get(i);
-            reached.add(desk.sentTo.get(i));
-            for (int place = 0; place < MEMBERS.size(); place++) {
-                if (heartbeat.slice().contains(place)) {
-                    reached.add(MEMBERS.at(place));
+        for (int i = 0; i < host.sent.size(); i++) {
+            ElectionMessage.Heartbeat heartbeat = (ElectionMessage.Heartbeat) host.sent.get(i);
+            reached.add(host.sentTo.get(i));
+            for (int index = 0; index < MEMBERS.size(); index++) {
+                if (heartbeat.slice().contains(index)) {
+                    reached.add(MEMBERS.at(index));
                 }
             }
             if (heartbeat.slice().isEmpty()) {
-                apart.add(desk.sentTo.get(i));
+                direct.add(host.sentTo.get(i));
             }
         }
         reached.sort(Long::compare);
         assertEquals(LongStream.rangeClosed(2, 40).boxed().toList(), reached, "each gets one heartbeat");
-        return apart;
+        return direct;
     }
 
     @Test
-    void speaksToNobodyApartWhomRelaysReach() {
-        assertEquals(List.of(), apart(40));
-        assertEquals(List.of(), apart(40));
+    void sendsNoDirectHeartbeatsWhileRelaysReachAll() {
+        assertEquals(List.of(), direct(40));
+        assertEquals(List.of(), direct(40));
     }
 
     @Test
-    void speaksInTheNextRoundToThoseWhoWereMissed() {
-        assertEquals(List.of(38L, 39L, 40L), apart(37));
-        assertEquals(List.of(), apart(40));
-        assertEquals(List.of(40L), apart(39));
+    void sendsDirectlyToMembersThatTheLastRoundMissed() {
+        assertEquals(List.of(38L, 39L, 40L), direct(37));
+        assertEquals(List.of(), direct(40));
+        assertEquals(List.of(40L), direct(39));
     }
 
     @Test
-    void speaksToSoManyApartInARoundAndToAllInTurn() {
-        TreeSet<Long> spokenTo = new TreeSet<>();
+    void limitsDirectHeartbeatsAndRotatesTheirRecipients() {
+        TreeSet<Long> contacted = new TreeSet<>();
         for (int i = 0; i < 2; i++) {
-            List<Long> apart = apart(27);
-            assertEquals(SETTINGS.directMax(), apart.size());
-            spokenTo.addAll(apart);
+            List<Long> direct = direct(27);
+            assertEquals(SETTINGS.directMax(), direct.size());
+            contacted.addAll(direct);
         }
-        assertEquals(LongStream.rangeClosed(28, 40).boxed().toList(), List.copyOf(spokenTo));
-        assertEquals(SETTINGS.directMax(), apart(27).size());
+        assertEquals(LongStream.rangeClosed(28, 40).boxed().toList(), List.copyOf(contacted));
+        assertEquals(SETTINGS.directMax(), direct(27).size());
     }
 
-    /** Relays may not know where new members are. Each of these hears the leader every second round. */
+    /** Relays may not know a new member's address. Such a member gets a direct heartbeat every other round. */
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 2})
-    void whomNoRelayReachesFollowsAllTheSame(long seed) {
+    void membersThatNoRelayReachesKeepFollowing(long seed) {
         Group group = new Group(seed, 60, Group.Traits.even());
         assertTrue(group.runUntil(group::agrees, 4 * Group.SECOND));
         group.runFor(2 * Group.SECOND);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.testing.Desk;
+import io.murmur.hierarchical.testing.RecordingElectionHost;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Electorate;
 import io.murmur.hierarchical.wire.Ids;
@@ -14,7 +14,7 @@ import io.murmur.protocol.host.SeededRandom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a relay does and says. It is member 1 of 1..5, and member 2 leads in term 3. */
+/** The behaviour of a relay. It is member 1 of 5, and member 2 leads term 3. */
 class ElectionRelayTest {
     private static final long GROUP = 5;
     private static final ElectionSettings SETTINGS = ElectionSettings.lan();
@@ -24,15 +24,15 @@ class ElectionRelayTest {
     /** Members 3 and 4. Member 4 lacks the configuration. */
     private static final Slice SLICE = new Slice(2, 0b11, 0b10);
 
-    private final Desk desk = new Desk();
+    private final RecordingElectionHost host = new RecordingElectionHost();
     private final Election relay = new Election(
-            GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS)), new SeededRandom(1), desk);
+            GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS)), new SeededRandom(1), host);
     private long nowNanos = 1_000;
 
     ElectionRelayTest() {
         relay.start(nowNanos);
         relay.receive(nowNanos, 2, heartbeat(Slice.NONE, 6, MEMBERS));
-        desk.clear();
+        host.clear();
     }
 
     private static ElectionMessage.Heartbeat heartbeat(Slice slice, int round, Ids members) {
@@ -52,78 +52,75 @@ class ElectionRelayTest {
         return new ElectionMessage.HeartbeatAck(GROUP, term, round, STAMP, 50);
     }
 
-    private void asked(int round) {
+    private void relayRound(int round) {
         relay.receive(nowNanos, 2, heartbeat(SLICE, round, Ids.NONE));
     }
 
-    private void refuses(long from, ElectionMessage message, ElectionRefusal reason) {
-        desk.clear();
+    private void assertRejects(long from, ElectionMessage message, ElectionRefusal reason) {
+        host.clear();
         relay.receive(nowNanos, from, message);
-        assertEquals(List.of(reason), desk.refusals());
-        assertTrue(desk.sent.isEmpty());
+        assertEquals(List.of(reason), host.rejections());
+        assertTrue(host.sent.isEmpty());
     }
 
     private static ElectionMessage acks(int round, ElectionMessage.Ack... acks) {
         return new ElectionMessage.HeartbeatAcks(GROUP, 3, round, 1, List.of(acks));
     }
 
-    private static ElectionMessage.Ack of(int place) {
-        return new ElectionMessage.Ack(place, 50, true);
+    private static ElectionMessage.Ack of(int index) {
+        return new ElectionMessage.Ack(index, 50, true);
     }
 
     @Test
-    void passesAHeartbeatOnToItsSliceWithMembersForThoseWhoLackThem() {
-        asked(7);
-        assertEquals(List.of(3L, 4L), desk.sentTo);
-        assertEquals(List.of(heartbeat(Slice.NONE, 7, Ids.NONE), heartbeat(Slice.NONE, 7, MEMBERS)), desk.sent);
+    void forwardsAHeartbeatAndAddsTheConfigurationWhereItIsLacking() {
+        relayRound(7);
+        assertEquals(List.of(3L, 4L), host.sentTo);
+        assertEquals(List.of(heartbeat(Slice.NONE, 7, Ids.NONE), heartbeat(Slice.NONE, 7, MEMBERS)), host.sent);
     }
 
     @Test
-    void answersOnceForAllAsSoonAsTheyAreComplete() {
-        asked(7);
+    void respondsOnceAsSoonAsAllAcksHaveArrived() {
+        relayRound(7);
         relay.receive(nowNanos, 3, ack(3, 7));
-        desk.clear();
+        host.clear();
         relay.receive(nowNanos, 4, ack(3, 7));
-        assertEquals(List.of(acks(7, of(0), of(2), of(3))), desk.sent);
-        assertEquals(List.of(2L), desk.sentTo);
+        assertEquals(List.of(acks(7, of(0), of(2), of(3))), host.sent);
+        assertEquals(List.of(2L), host.sentTo);
     }
 
     @Test
-    void answersForThoseWhoAcknowledgedWhenTheTimeToCollectIsOverAndForTheOthersLater() {
+    void respondsOnTimeoutAndAgainWithLateAcks() {
         relay.receive(nowNanos, 2, heartbeat(new Slice(2, 0b111, 0), 7, Ids.NONE));
-        long collected = desk.planned.getFirst();
+        long collected = host.timers.getFirst();
         relay.receive(nowNanos, 4, ack(3, 7));
-        desk.clear();
+        host.clear();
         nowNanos += SETTINGS.collectNanos();
         relay.fire(nowNanos, collected);
-        assertEquals(List.of(acks(7, of(0), of(3))), desk.sent);
+        assertEquals(List.of(acks(7, of(0), of(3))), host.sent);
         relay.receive(nowNanos, 3, ack(3, 7));
-        long late = desk.token();
-        desk.clear();
+        long late = host.token();
+        host.clear();
         nowNanos += SETTINGS.collectNanos();
         relay.fire(nowNanos, late);
-        assertEquals(List.of(acks(7, of(0), of(2), of(3))), desk.sent);
+        assertEquals(List.of(acks(7, of(0), of(2), of(3))), host.sent);
     }
 
-    /** The answer of the relay that brought it first may be lost. */
+    /** The first relay's response may have been lost. */
     @Test
-    void acknowledgesARoundAgainToWhoeverBringsItAgainAndGrantsNothingMore() {
+    void acknowledgesADuplicateHeartbeatWithoutExtendingTheLease() {
         relay.receive(nowNanos, 3, heartbeat(Slice.NONE, 7, Ids.NONE));
-        desk.planned.clear();
+        host.timers.clear();
         nowNanos += SETTINGS.collectNanos();
         relay.receive(nowNanos, 4, heartbeat(Slice.NONE, 7, Ids.NONE));
-        assertEquals(List.of(3L, 4L), desk.sentTo);
-        assertEquals(List.of(ack(3, 7), ack(3, 7)), desk.sent);
-        assertTrue(desk.planned.isEmpty());
+        assertEquals(List.of(3L, 4L), host.sentTo);
+        assertEquals(List.of(ack(3, 7), ack(3, 7)), host.sent);
+        assertTrue(host.timers.isEmpty());
     }
 
-    /**
-     * Timers cannot be taken back. With one timer for every heartbeat, all those of a lease and a turn would wait at
-     * once.
-     */
+    /** Timers cannot be cancelled, so one timer per heartbeat would accumulate. */
     @Test
-    void oneTimerStandsHoweverManyHeartbeatsComeAndMovesOnWhenItFires() {
-        Desk own = new Desk();
+    void usesOneTimerForManyHeartbeats() {
+        RecordingElectionHost own = new RecordingElectionHost();
         Election follower = new Election(
                 GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS)), new SeededRandom(1), own);
         follower.start(nowNanos);
@@ -132,9 +129,9 @@ class ElectionRelayTest {
             nowNanos += SETTINGS.heartbeatNanos();
             follower.receive(nowNanos, 2, heartbeat(Slice.NONE, round, round == 1 ? MEMBERS : Ids.NONE));
         }
-        assertEquals(List.of(first), own.planned);
+        assertEquals(List.of(first), own.timers);
         follower.fire(nowNanos, first);
-        assertEquals(2, own.planned.size());
+        assertEquals(2, own.timers.size());
         follower.fire(nowNanos + SETTINGS.leaseNanos() - 1, own.token());
         assertEquals(ElectionState.FOLLOWER, follower.state());
         follower.fire(nowNanos + 3 * SETTINGS.leaseNanos(), own.token());
@@ -142,79 +139,79 @@ class ElectionRelayTest {
     }
 
     @Test
-    void speaksForNobodyWhoAcknowledgedAnotherRoundOrTermOrWasNotAsked() {
-        asked(7);
-        refuses(3, ack(3, 6), ElectionRefusal.UNASKED);
-        refuses(3, ack(4, 7), ElectionRefusal.UNASKED);
-        refuses(5, ack(3, 7), ElectionRefusal.UNASKED);
-        asked(8);
-        refuses(3, ack(3, 7), ElectionRefusal.UNASKED);
+    void rejectsAcksOfAnotherRoundTermOrSlice() {
+        relayRound(7);
+        assertRejects(3, ack(3, 6), ElectionRefusal.UNASKED);
+        assertRejects(3, ack(4, 7), ElectionRefusal.UNASKED);
+        assertRejects(5, ack(3, 7), ElectionRefusal.UNASKED);
+        relayRound(8);
+        assertRejects(3, ack(3, 7), ElectionRefusal.UNASKED);
     }
 
     @Test
-    void saysThatAMemberHoldsOnlyWhatItHolds() {
-        asked(7);
+    void reportsWhichMembersLackTheConfiguration() {
+        relayRound(7);
         relay.receive(nowNanos, 3, new ElectionMessage.HeartbeatAck(GROUP, 3, 7, new Stamp(2, 1), 50));
-        desk.clear();
+        host.clear();
         relay.receive(nowNanos, 4, ack(3, 7));
-        assertEquals(List.of(acks(7, of(0), new ElectionMessage.Ack(2, 50, false), of(3))), desk.sent);
+        assertEquals(List.of(acks(7, of(0), new ElectionMessage.Ack(2, 50, false), of(3))), host.sent);
     }
 
     @Test
-    void passesNothingOnForARelay() {
-        refuses(4, heartbeat(SLICE, 7, Ids.NONE), ElectionRefusal.SECOND_HAND);
-        refuses(4, new ElectionMessage.Vote(GROUP, 9, 5, SLICE, STAMP), ElectionRefusal.SECOND_HAND);
+    void doesNotForwardARelayedMessage() {
+        assertRejects(4, heartbeat(SLICE, 7, Ids.NONE), ElectionRefusal.SECOND_HAND);
+        assertRejects(4, new ElectionMessage.Vote(GROUP, 9, 5, SLICE, STAMP), ElectionRefusal.SECOND_HAND);
     }
 
     @Test
-    void passesNothingOnForOneWhoIsNoMember() {
-        refuses(4, new ElectionMessage.Vote(GROUP, 9, 6, Slice.NONE, STAMP), ElectionRefusal.STRANGER);
-        refuses(6, new ElectionMessage.Vote(GROUP, 9, 6, SLICE, STAMP), ElectionRefusal.STRANGER);
+    void doesNotForwardForANonMember() {
+        assertRejects(4, new ElectionMessage.Vote(GROUP, 9, 6, Slice.NONE, STAMP), ElectionRefusal.STRANGER);
+        assertRejects(6, new ElectionMessage.Vote(GROUP, 9, 6, SLICE, STAMP), ElectionRefusal.STRANGER);
     }
 
     @Test
-    void passesQuestionsOnWhateverItSaysItselfButOnlyInItsOwnConfiguration() {
+    void forwardsVoteRequestsOfItsConfigurationEvenIfItDeniesThem() {
         relay.receive(nowNanos, 5, new ElectionMessage.Vote(GROUP, 9, 5, SLICE, STAMP));
-        assertEquals(List.of(3L, 4L, 5L), desk.sentTo);
+        assertEquals(List.of(3L, 4L, 5L), host.sentTo);
         ElectionMessage copy = new ElectionMessage.Vote(GROUP, 9, 5, Slice.NONE, STAMP);
-        assertEquals(List.of(copy, copy, new ElectionMessage.VoteAnswer(GROUP, 9, 3, false)), desk.sent);
-        desk.clear();
+        assertEquals(List.of(copy, copy, new ElectionMessage.VoteAnswer(GROUP, 9, 3, false)), host.sent);
+        host.clear();
         relay.receive(nowNanos, 5, new ElectionMessage.Vote(GROUP, 9, 5, SLICE, new Stamp(3, 2)));
-        assertEquals(List.of(5L), desk.sentTo);
+        assertEquals(List.of(5L), host.sentTo);
     }
 
     @Test
-    void speaksForItselfAloneIfItDoesNotHoldTheConfiguration() {
+    void acknowledgesOnlyForItselfWithoutTheConfiguration() {
         ElectionMessage newer = new ElectionMessage.Heartbeat(
                 GROUP, 3, 2, SLICE, 7, SETTINGS.leaseNanos(), 2, Ids.NONE, Electorate.NONE);
         relay.receive(nowNanos, 2, newer);
-        assertEquals(List.of(ack(3, 7)), desk.sent);
+        assertEquals(List.of(ack(3, 7)), host.sent);
     }
 
     @Test
-    void handsAHandOverOn() {
+    void forwardsALeadershipTransfer() {
         relay.receive(nowNanos, 2, new ElectionMessage.Transfer(GROUP, 3, 2, SLICE, 1, 5));
-        assertEquals(List.of(3L, 4L), desk.sentTo);
+        assertEquals(List.of(3L, 4L), host.sentTo);
         assertEquals(0, relay.leader());
     }
 
     @Test
-    void tellsTheLeaderItselfOfAHigherTermWhoeverBroughtTheHeartbeat() {
+    void sendsItsHigherTermDirectlyToAStaleLeader() {
         relay.receive(
                 nowNanos,
                 4,
                 new ElectionMessage.Heartbeat(
                         GROUP, 2, 3, Slice.NONE, 1, SETTINGS.leaseNanos(), 1, Ids.NONE, Electorate.NONE));
-        assertEquals(List.of(3L), desk.sentTo);
-        assertEquals(List.of(ack(3, 1)), desk.sent);
+        assertEquals(List.of(3L), host.sentTo);
+        assertEquals(List.of(ack(3, 1)), host.sent);
     }
 
     @Test
-    void followsNoLeaderOutsideOfItsConfigurationAndThroughNoRelayOutside() {
+    void rejectsAConfigurationThatExcludesItsRelay() {
         Ids without4 = Ids.of(1, 2, 3, 5);
         ElectionMessage next = new ElectionMessage.Heartbeat(
                 GROUP, 3, 2, Slice.NONE, 7, SETTINGS.leaseNanos(), 2, Ids.NONE, Electorate.of(without4));
-        refuses(4, next, ElectionRefusal.LEADER_OUTSIDE);
+        assertRejects(4, next, ElectionRefusal.LEADER_OUTSIDE);
         relay.receive(nowNanos, 5, next);
         assertEquals(without4, relay.configuration().members());
         assertFalse(relay.configuration().contains(4));

@@ -13,12 +13,12 @@ import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Members learn that they have been removed. Hosts tell an election once which members they see. */
+/** Members learn that they have been removed. Hosts report each change of membership only once. */
 class ElectionRemovalScenarioTest {
     private static final int RUNS = 20;
 
-    private static Group settled(long seed, int size, int strangers) {
-        Group group = new Group(seed, size, strangers, Group.Traits.even());
+    private static Group settled(long seed, int size, int outsiders) {
+        Group group = new Group(seed, size, outsiders, Group.Traits.even());
         assertTrue(group.runUntil(group::agrees, 4 * Group.SECOND));
         group.runFor(Group.SECOND);
         return group;
@@ -41,7 +41,7 @@ class ElectionRemovalScenarioTest {
     }
 
     @Test
-    void whoWasRemovedLearnsItAndFallsSilent() {
+    void aRemovedMemberIsNotifiedAndStopsCampaigning() {
         for (long seed = 0; seed < RUNS; seed++) {
             for (int size : new int[] {4, 20}) {
                 Group group = settled(seed, size, 0);
@@ -55,7 +55,7 @@ class ElectionRemovalScenarioTest {
     }
 
     @Test
-    void whoIsWantedAgainTakesPartAgain() {
+    void aMemberThatIsAddedAgainCanLead() {
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = settled(seed, 3, 0);
             Node out = removed(group, 3);
@@ -74,7 +74,7 @@ class ElectionRemovalScenarioTest {
     }
 
     @Test
-    void aRemovalThatIsOutOfDateUnseatsNobody() {
+    void rejectsAStaleRemoval() {
         Group group = settled(1, 4, 0);
         Node out = removed(group, 4);
         Node leader = group.leader().orElseThrow();
@@ -92,19 +92,19 @@ class ElectionRemovalScenarioTest {
         assertTrue(did(out, ElectionEvent.Refused.class));
     }
 
-    /** A view that is told twice, or that was told when nobody could act on it, needs no reminder. */
+    /** The election retains a membership that was set while no leader could act on it. */
     @Test
-    void whatHostsSawBeforeOrDuringAPartitionNeedsNotBeToldAgain() {
+    void aMembershipSetDuringAPartitionAppliesAfterIt() {
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = settled(seed, 5, 2);
             Set<Long> side = new HashSet<>(Set.of(1L, 2L, 6L));
             Set<Long> other = new HashSet<>(Set.of(3L, 4L, 5L, 7L));
-            group.links().part(side, other);
+            group.links().partition(side, other);
             side.forEach(a -> side.forEach(b -> group.links().cut(a, b)));
             other.forEach(a -> other.forEach(b -> group.links().cut(a, b)));
             group.nodes().forEach(node -> node.members(Group.ids(7)));
             group.runFor(5 * Group.SECOND);
-            group.links().mend();
+            group.links().heal();
             group.runFor(8 * Group.SECOND);
             assertEquals(
                     Group.ids(7),

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * There is one leader in a term, and one inside its lease at a moment, through partitions, loss, restarts, drift and
- * views that differ. The checker of every run throws with its seed.
+ * At most one leader per term, and one lease holder at a time, under partitions, loss, restarts, drift and divergent
+ * views. The checker reports the seed of a failing run.
  */
 class ElectionSafetyScenarioTest {
     private static final int FAULTS = 30;
@@ -34,10 +34,10 @@ class ElectionSafetyScenarioTest {
         long steps = 0;
         for (long seed = from; seed < to; seed++) {
             Group group = Chaos.group(seed);
-            Chaos.strike(group, FAULTS);
+            Chaos.inject(group, FAULTS);
             Chaos.end(group);
             boolean led = group.runUntil(() -> group.leader().isPresent(), 5 * Group.SECOND);
-            assertTrue(led || Chaos.lostDisks(group), "seed " + seed + ": nobody leads when all is over");
+            assertTrue(led || Chaos.lostDisks(group), "seed " + seed + ": no leader after the faults stopped");
             group.runFor(Group.SECOND);
             leases += group.checker().leases();
             steps += group.checker().steps();

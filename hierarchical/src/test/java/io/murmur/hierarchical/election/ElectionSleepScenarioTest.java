@@ -10,24 +10,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * One member acts at a moment, although machines sleep, processes stand still and clocks jump forward, above all those
- * of leaders. The checker of every run throws with its seed, and asks every member that wakes up whether it acts.
+ * At most one lease holder at a time, under suspends, process pauses and forward clock jumps, mostly of leaders. The
+ * checker tests every member as it wakes, and reports the seed of a failing run.
  */
 class ElectionSleepScenarioTest {
     private static final int TIMES = 10;
 
     @Test
     void neverHasTwoLeadersInAThousandSleepsStepsAndPauses() {
-        assertTrue(disturb(0, 100) > 500, "hardly anybody led");
+        assertTrue(disturb(0, 100) > 500, "too few leases");
     }
 
     @Test
     @Tag("campaign")
     void neverHasTwoLeadersInAHundredThousandSleepsStepsAndPauses() {
-        assertTrue(disturb(100, 10_100) > 50_000, "hardly anybody led");
+        assertTrue(disturb(100, 10_100) > 50_000, "too few leases");
     }
 
-    /** Returns how often a member began to act. */
+    /** Returns the number of leases acquired. */
     private static long disturb(long from, long to) {
         long leases = 0;
         for (long seed = from; seed < to; seed++) {
@@ -37,7 +37,7 @@ class ElectionSleepScenarioTest {
                 disturb(group);
             }
             boolean led = group.runUntil(() -> group.leader().isPresent(), 10 * Group.SECOND);
-            assertTrue(led, "seed " + seed + ": nobody leads when all are awake");
+            assertTrue(led, "seed " + seed + ": no leader after all members woke");
             leases += group.checker().leases();
         }
         return leases;
@@ -45,12 +45,12 @@ class ElectionSleepScenarioTest {
 
     private static void disturb(Group group) {
         SeededRandom random = group.random();
-        Node anybody = group.nodes().get(random.nextInt(group.nodes().size()));
-        Node victim = random.nextInt(4) == 0 ? anybody : group.leader().orElse(anybody);
+        Node any = group.nodes().get(random.nextInt(group.nodes().size()));
+        Node victim = random.nextInt(4) == 0 ? any : group.leader().orElse(any);
         long nanos = (long) (random.nextDouble() * random.nextDouble() * 5 * Group.SECOND);
         switch (random.nextInt(3)) {
-            case 0 -> victim.standStill(nanos, true);
-            case 1 -> victim.standStill(nanos, false);
+            case 0 -> victim.pause(nanos, true);
+            case 1 -> victim.pause(nanos, false);
             default -> victim.jump(nanos);
         }
     }

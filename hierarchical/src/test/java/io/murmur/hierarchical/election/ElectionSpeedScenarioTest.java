@@ -9,9 +9,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * How long a group is without a leader, in virtual time, on a local network with clocks that drift by up to a tenth.
- */
+/** Failover time, in virtual time, on a local network with up to 10 % clock drift. */
 class ElectionSpeedScenarioTest {
     private static final long MEDIAN_NANOS_MAX = 1_300 * Links.MILLI;
     private static final long TAIL_NANOS_MAX = 2_000 * Links.MILLI;
@@ -26,26 +24,26 @@ class ElectionSpeedScenarioTest {
 
     @Test
     @Tag("campaign")
-    void tenMembersInAThousandRuns() {
+    void tenMembersFailOverInTimeInAThousandRuns() {
         measure(10, 1_000);
     }
 
     @Test
     @Tag("campaign")
-    void fiftyMembersInAThousandRuns() {
+    void fiftyMembersFailOverInTimeInAThousandRuns() {
         measure(50, 1_000);
     }
 
     @Test
     @Tag("campaign")
-    void aHundredMembersInAThousandRuns() {
+    void aHundredMembersFailOverInTimeInAThousandRuns() {
         measure(100, 1_000);
     }
 
-    /** The candidate has sent so much that some heartbeats of its first round wait. */
+    /** The campaign uses up the send limit, which delays some heartbeats of the first round. */
     @Test
     @Tag("campaign")
-    void aHundredAndTwentyEightMembersInAThousandRuns() {
+    void aFullGroupFailsOverInTimeInAThousandRuns() {
         measure(128, 1_000, MEDIAN_NANOS_MAX + 200 * Links.MILLI);
     }
 

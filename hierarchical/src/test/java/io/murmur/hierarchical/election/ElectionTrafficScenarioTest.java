@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * How much any one member sends, however large its group is and whatever happens in it, and what relays are good for.
- */
+/** Each member's send rate is bounded at any group size and under faults, and relay failures are tolerated. */
 class ElectionTrafficScenarioTest {
     private static final int CALM_MAX = 12;
     private static final int EVER_MAX = 24;
@@ -34,29 +32,29 @@ class ElectionTrafficScenarioTest {
 
     private static Group settled(long seed, int size) {
         Group group = founded(seed, size);
-        assertTrue(group.runUntil(group::agrees, 4 * Group.SECOND), "seed " + seed + " elects nobody");
+        assertTrue(group.runUntil(group::agrees, 4 * Group.SECOND), "seed " + seed + " elects no leader");
         group.runFor(Group.SECOND);
         return group;
     }
 
     private static List<Node> relays(Group group) {
-        group.countAnew();
+        group.resetCounters();
         group.runFor(600 * Links.MILLI);
-        return group.nodes().stream().filter(node -> node.passed() > 0).toList();
+        return group.nodes().stream().filter(node -> node.relayed() > 0).toList();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 9, 10, 50, 100, 128})
-    void inCalmNobodySendsMoreThanADozenIn200Milliseconds(int size) {
+    void aMemberSendsAtMost12DatagramsIn200MillisecondsWhenIdle(int size) {
         Group group = settled(size, size);
-        group.countAnew();
+        group.resetCounters();
         group.runFor(5 * Group.SECOND);
         assertTrue(group.busiest() > 0 && group.busiest() <= CALM_MAX, group.busiest() + " datagrams");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {9, 10, 50, 100, 128})
-    void whateverHappensNobodySendsMoreThanTwoDozenIn200Milliseconds(int size) {
+    void aMemberSendsAtMost24DatagramsIn200MillisecondsUnderFaults(int size) {
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = founded(seed, size);
             assertTrue(group.runUntil(group::agrees, 4 * Group.SECOND));
@@ -74,29 +72,29 @@ class ElectionTrafficScenarioTest {
         }
     }
 
-    /** Half of the members are cut off and ask in vain. Then all come back at once. */
+    /** Half of the members are partitioned and campaign in vain, then all return at once. */
     @ParameterizedTest
     @ValueSource(ints = {10, 100})
-    void aPartitionThatHealsFloodsNobody(int size) {
+    void aHealedPartitionCausesNoFlood(int size) {
         Group group = settled(3, size);
         Set<Long> side = new HashSet<>();
         Set<Long> other = new HashSet<>();
         group.nodes().forEach(node -> (node.id % 2 == 0 ? side : other).add(node.id));
-        group.links().part(side, other);
+        group.links().partition(side, other);
         group.runFor(5 * Group.SECOND);
-        group.links().mend();
+        group.links().heal();
         assertTrue(group.runUntil(group::agrees, 4 * Group.SECOND));
         assertTrue(group.busiest() <= EVER_MAX, group.busiest() + " datagrams");
     }
 
     @Test
-    void aLargeGroupHasAboutAsManyRelaysAsEachHasMembersToTell() {
+    void aHundredFollowersFormTenSlicesOfTen() {
         List<Node> relays = relays(settled(1, 101));
         assertEquals(10, relays.size());
-        relays.forEach(relay -> assertEquals(9, relay.passed()));
+        relays.forEach(relay -> assertEquals(9, relay.relayed()));
     }
 
-    /** Every second heartbeat would be enough: a member that misses two in a row asks for votes. */
+    /** A member that missed two heartbeats in a row would start a pre-vote. */
     @Test
     void relaysThatDieCostTheOthersAHeartbeatAtMost() {
         for (long seed = 0; seed < RUNS; seed++) {
@@ -115,13 +113,13 @@ class ElectionTrafficScenarioTest {
     }
 
     @Test
-    void aLeaderThatLosesAllRelaysAtOnceIsHeardWithinTheRound() {
+    void failedRelaysAreReplacedWithinTheRound() {
         Group group = settled(2, 100);
         relays(group).forEach(Node::crash);
-        group.countAnew();
+        group.resetCounters();
         group.runFor(700 * Links.MILLI);
         List<Node> others = group.nodes().stream().filter(Node::up).toList();
         assertEquals(91, others.size());
-        assertTrue(others.stream().mapToInt(Node::passed).sum() >= 81, "a slice was left without a heartbeat");
+        assertTrue(others.stream().mapToInt(Node::relayed).sum() >= 81, "a slice was left without a heartbeat");
     }
 }

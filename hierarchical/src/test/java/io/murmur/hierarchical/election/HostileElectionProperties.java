@@ -3,7 +3,7 @@ package io.murmur.hierarchical.election;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.testing.Desk;
+import io.murmur.hierarchical.testing.RecordingElectionHost;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.ElectionMessages;
 import io.murmur.hierarchical.wire.Electorate;
@@ -21,13 +21,13 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.LongRange;
 
-/** Forged and stale messages are refused with their reason, and change nothing. */
+/** Forged and stale messages are rejected with the right reason, and have no effect. */
 class HostileElectionProperties {
     private static final long GROUP = 5;
     private static final long LEASE = ElectionSettings.lan().leaseNanos();
     private static final Stamp FOUNDED = new Stamp(0, 1);
 
-    private final Desk desk = new Desk();
+    private final RecordingElectionHost host = new RecordingElectionHost();
     private long nowNanos = 1_000;
 
     @Provide
@@ -47,12 +47,12 @@ class HostileElectionProperties {
     private Election started() {
         Configuration founding = Configuration.founding(Ids.of(1, 2, 3, 4, 5));
         Election election = new Election(
-                GROUP, 1, 50, ElectionSettings.lan(), HardState.fresh(founding), new SeededRandom(1), desk);
+                GROUP, 1, 50, ElectionSettings.lan(), HardState.fresh(founding), new SeededRandom(1), host);
         election.start(nowNanos);
         return election;
     }
 
-    /** It follows member 2 in term 3, whose lease runs. */
+    /** Follows member 2 in term 3, under an unexpired lease. */
     private Election follower() {
         Election election = started();
         election.receive(nowNanos, 2, heartbeat(2, 3, 7, LEASE));
@@ -67,9 +67,9 @@ class HostileElectionProperties {
 
     private Election candidate() {
         Election election = preCandidate();
-        long attempt = ((ElectionMessage.PreVote) desk.sent.getLast()).attempt();
+        long attempt = ((ElectionMessage.PreVote) host.sent.getLast()).attempt();
         for (long from = 2; from <= 3; from++) {
-            election.receive(nowNanos, from, new ElectionMessage.PreVoteAnswer(GROUP, 1, (int) attempt, 0, true));
+            election.receive(nowNanos, from, new ElectionMessage.PreVoteResponse(GROUP, 1, (int) attempt, 0, true));
         }
         return election;
     }
@@ -95,7 +95,7 @@ class HostileElectionProperties {
 
     private void fire(Election election) {
         nowNanos += LEASE;
-        election.fire(nowNanos, desk.token());
+        election.fire(nowNanos, host.token());
     }
 
     private static ElectionMessage heartbeat(long leader, long term, int round, long leaseNanos) {
@@ -129,64 +129,66 @@ class HostileElectionProperties {
         }
     }
 
-    private void refuses(Election election, long from, ElectionMessage message, ElectionRefusal reason) {
+    private void assertRejects(Election election, long from, ElectionMessage message, ElectionRefusal reason) {
         View before = View.of(election, nowNanos);
-        desk.clear();
+        host.clear();
         election.receive(nowNanos, from, message);
-        assertEquals(List.of(reason), desk.refusals(), message + " while " + before);
-        assertEquals(1, desk.events.size());
+        assertEquals(List.of(reason), host.rejections(), message + " while " + before);
+        assertEquals(1, host.events.size());
         assertEquals(before, View.of(election, nowNanos));
-        assertTrue(desk.kept.isEmpty() && desk.planned.isEmpty());
+        assertTrue(host.persisted.isEmpty() && host.timers.isEmpty());
     }
 
     @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
-    void nothingFromOutsideTheGroupIsHeard(
-            @ForAll("messages") ElectionMessage message, @ForAll @LongRange(min = 6, max = 200) long stranger) {
+    void rejectsEveryMessageFromANonMember(
+            @ForAll("messages") ElectionMessage message, @ForAll @LongRange(min = 6, max = 200) long outsider) {
         ElectionRefusal reason = message.group() == GROUP ? ElectionRefusal.STRANGER : ElectionRefusal.FOREIGN_GROUP;
         for (Election election : inEveryState()) {
-            refuses(election, stranger, message, reason);
-            assertTrue(desk.sent.stream().allMatch(answer -> answer instanceof ElectionMessage.Removal));
+            assertRejects(election, outsider, message, reason);
+            assertTrue(host.sent.stream().allMatch(response -> response instanceof ElectionMessage.Removal));
         }
     }
 
-    /** A refused message changes nothing. The election goes on after every message. */
+    /** Also checks that no message lowers the term. */
     @Property(tries = 2_000, edgeCases = EdgeCasesMode.NONE)
-    void whatIsRefusedChangesNothing(
+    void aRejectedMessageHasNoEffect(
             @ForAll("messages") ElectionMessage message, @ForAll @LongRange(min = 1, max = 7) long from) {
         for (Election election : inEveryState()) {
             View before = View.of(election, nowNanos);
-            desk.clear();
+            host.clear();
             election.receive(nowNanos, from, message);
-            if (!desk.refusals().isEmpty()) {
+            if (!host.rejections().isEmpty()) {
                 assertEquals(before, View.of(election, nowNanos), message.toString());
-                assertTrue(desk.kept.isEmpty() && desk.planned.isEmpty(), message.toString());
+                assertTrue(host.persisted.isEmpty() && host.timers.isEmpty(), message.toString());
             }
             assertTrue(election.term() >= before.term, "a term went back");
         }
     }
 
     @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
-    void answersThatNobodyAskedForAreRefused(@ForAll @LongRange(min = 2, max = 5) long from, @ForAll int attempt) {
-        ElectionMessage preVoteAnswer = new ElectionMessage.PreVoteAnswer(GROUP, 9, attempt, 9, true);
-        ElectionMessage voteAnswer = new ElectionMessage.VoteAnswer(GROUP, 9, 9, true);
+    void rejectsUnsolicitedResponses(@ForAll @LongRange(min = 2, max = 5) long from, @ForAll int attempt) {
+        ElectionMessage preVoteResponse = new ElectionMessage.PreVoteResponse(GROUP, 9, attempt, 9, true);
+        ElectionMessage voteResponse = new ElectionMessage.VoteAnswer(GROUP, 9, 9, true);
         ElectionMessage ack = new ElectionMessage.HeartbeatAck(GROUP, 9, 99, FOUNDED, 100);
         for (Election election : inEveryState()) {
-            refuses(election, from, preVoteAnswer, ElectionRefusal.UNASKED);
-            refuses(election, from, voteAnswer, ElectionRefusal.UNASKED);
-            refuses(election, from, ack, ElectionRefusal.UNASKED);
+            assertRejects(election, from, preVoteResponse, ElectionRefusal.UNASKED);
+            assertRejects(election, from, voteResponse, ElectionRefusal.UNASKED);
+            assertRejects(election, from, ack, ElectionRefusal.UNASKED);
         }
     }
 
     @Example
-    void answersToAnotherAttemptOrTermAreRefused() {
-        refuses(preCandidate(), 2, new ElectionMessage.PreVoteAnswer(GROUP, 1, 0, 0, true), ElectionRefusal.UNASKED);
-        refuses(candidate(), 2, new ElectionMessage.VoteAnswer(GROUP, 2, 1, true), ElectionRefusal.UNASKED);
-        refuses(leader(), 6, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true), ElectionRefusal.STRANGER);
+    void rejectsResponsesToAnotherAttemptOrTerm() {
+        assertRejects(
+                preCandidate(), 2, new ElectionMessage.PreVoteResponse(GROUP, 1, 0, 0, true), ElectionRefusal.UNASKED);
+        assertRejects(candidate(), 2, new ElectionMessage.VoteAnswer(GROUP, 2, 1, true), ElectionRefusal.UNASKED);
+        assertRejects(leader(), 6, new ElectionMessage.VoteAnswer(GROUP, 1, 1, true), ElectionRefusal.STRANGER);
     }
 
-    /** Members may say anything at all, up to the ends of all ranges, and do not stop an election. */
+    /** Covers the extremes of every field's range. */
     @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
-    void whateverMembersSayTheElectionGoesOn(@ForAll("talk") List<ElectionMessage> talk, @ForAll long seed) {
+    void arbitraryMessagesKeepTheTermMonotonicAndInRange(
+            @ForAll("talk") List<ElectionMessage> talk, @ForAll long seed) {
         SeededRandom random = new SeededRandom(seed);
         for (Election election : inEveryState()) {
             election.members(nowNanos, Ids.of(1, 2, 3, 4, 5, 6));
@@ -200,74 +202,74 @@ class HostileElectionProperties {
     }
 
     @Example
-    void aMessageInOnesOwnNameIsRefused() {
-        refuses(follower(), 1, heartbeat(1, 9, 1, LEASE), ElectionRefusal.STRANGER);
+    void rejectsAMessageWithItsOwnIdAsSender() {
+        assertRejects(follower(), 1, heartbeat(1, 9, 1, LEASE), ElectionRefusal.STRANGER);
     }
 
     @Example
-    void aFollowerUnderALeaseVotesForNobodyElse() {
+    void aFollowerUnderALeaseDeniesOtherCandidates() {
         Election election = follower();
         Stamp later = new Stamp(3, 1);
-        refuses(election, 4, vote(4, 9, later), ElectionRefusal.LEASE);
-        refuses(election, 4, preVote(4, 4, later, 100), ElectionRefusal.LEASE);
+        assertRejects(election, 4, vote(4, 9, later), ElectionRefusal.LEASE);
+        assertRejects(election, 4, preVote(4, 4, later, 100), ElectionRefusal.LEASE);
         nowNanos += LEASE;
-        refuses(election, 4, vote(4, 9, FOUNDED), ElectionRefusal.STALE_CONFIGURATION);
-        refuses(election, 4, vote(4, 2, later), ElectionRefusal.STALE_TERM);
-        refuses(election, 4, vote(4, 3, later), ElectionRefusal.SECOND_LEADER);
+        assertRejects(election, 4, vote(4, 9, FOUNDED), ElectionRefusal.STALE_CONFIGURATION);
+        assertRejects(election, 4, vote(4, 2, later), ElectionRefusal.STALE_TERM);
+        assertRejects(election, 4, vote(4, 3, later), ElectionRefusal.SECOND_LEADER);
         election.receive(nowNanos, 4, vote(4, 4, later));
-        refuses(election, 5, vote(5, 4, later), ElectionRefusal.VOTED);
+        assertRejects(election, 5, vote(5, 4, later), ElectionRefusal.VOTED);
     }
 
     @Example
     void aFollowerFollowsOneLeaderInATermAndOnlyForward() {
         Election election = follower();
-        refuses(election, 4, heartbeat(4, 3, 8, LEASE), ElectionRefusal.SECOND_LEADER);
-        refuses(election, 2, heartbeat(2, 2, 8, LEASE), ElectionRefusal.STALE_TERM);
-        refuses(election, 2, heartbeat(2, 3, 6, LEASE), ElectionRefusal.STALE_ROUND);
-        refuses(election, 2, heartbeat(2, 3, 8, LEASE + 1), ElectionRefusal.LEASE_TOO_LONG);
+        assertRejects(election, 4, heartbeat(4, 3, 8, LEASE), ElectionRefusal.SECOND_LEADER);
+        assertRejects(election, 2, heartbeat(2, 2, 8, LEASE), ElectionRefusal.STALE_TERM);
+        assertRejects(election, 2, heartbeat(2, 3, 6, LEASE), ElectionRefusal.STALE_ROUND);
+        assertRejects(election, 2, heartbeat(2, 3, 8, LEASE + 1), ElectionRefusal.LEASE_TOO_LONG);
         ElectionMessage outside = new ElectionMessage.Heartbeat(
                 GROUP, 4, 2, Slice.NONE, 1, LEASE, 2, Ids.NONE, Electorate.of(Ids.of(1, 3, 4, 5)));
-        refuses(election, 2, outside, ElectionRefusal.LEADER_OUTSIDE);
-        refuses(election, 4, transfer(4, 3, 4), ElectionRefusal.NOT_THE_LEADER);
-        refuses(election, 2, transfer(2, 2, 4), ElectionRefusal.STALE_TERM);
+        assertRejects(election, 2, outside, ElectionRefusal.LEADER_OUTSIDE);
+        assertRejects(election, 4, transfer(4, 3, 4), ElectionRefusal.NOT_THE_LEADER);
+        assertRejects(election, 2, transfer(2, 2, 4), ElectionRefusal.STALE_TERM);
         election.receive(nowNanos, 2, transfer(2, 3, 4));
-        refuses(election, 2, heartbeat(2, 3, 9, LEASE), ElectionRefusal.STALE_TERM);
+        assertRejects(election, 2, heartbeat(2, 3, 9, LEASE), ElectionRefusal.STALE_TERM);
     }
 
     @Example
-    void aLeaderInsideItsLeaseIsNotVotedAway() {
+    void aLeaderWithALeaseIsNotDeposed() {
         Election election = leader();
         assertTrue(election.acts(nowNanos));
-        refuses(election, 4, vote(4, 9, new Stamp(8, 1)), ElectionRefusal.LEASE);
-        refuses(election, 4, heartbeat(4, 1, 8, LEASE), ElectionRefusal.SECOND_LEADER);
-        refuses(election, 4, transfer(4, 1, 4), ElectionRefusal.NOT_THE_LEADER);
+        assertRejects(election, 4, vote(4, 9, new Stamp(8, 1)), ElectionRefusal.LEASE);
+        assertRejects(election, 4, heartbeat(4, 1, 8, LEASE), ElectionRefusal.SECOND_LEADER);
+        assertRejects(election, 4, transfer(4, 1, 4), ElectionRefusal.NOT_THE_LEADER);
     }
 
     @Example
-    void whoAbstainsGivesNoVote() {
+    void aMemberThatLostItsStateDoesNotVote() {
         Configuration founding = Configuration.founding(Ids.of(1, 2, 3));
         Election election =
-                new Election(GROUP, 1, 50, ElectionSettings.lan(), HardState.lost(founding), new SeededRandom(1), desk);
+                new Election(GROUP, 1, 50, ElectionSettings.lan(), HardState.lost(founding), new SeededRandom(1), host);
         election.start(nowNanos);
         nowNanos += 2 * LEASE;
-        refuses(election, 2, vote(2, 9, FOUNDED), ElectionRefusal.ABSTAINS);
+        assertRejects(election, 2, vote(2, 9, FOUNDED), ElectionRefusal.ABSTAINS);
     }
 
     @Example
-    void ofTwoThatAskAtOnceTheLowerPriorityGivesWay() {
+    void theLowerPriorityYieldsInConcurrentPreVotes() {
         Election election = preCandidate();
-        refuses(election, 4, preVote(4, 1, FOUNDED, 10), ElectionRefusal.OUTRANKED);
+        assertRejects(election, 4, preVote(4, 1, FOUNDED, 10), ElectionRefusal.OUTRANKED);
         election.receive(nowNanos, 4, preVote(4, 1, FOUNDED, 90));
         assertEquals(ElectionState.FOLLOWER, election.state());
     }
 
     @Example
-    void timersOfTheTurnBeforeAreVoid() {
+    void ignoresTheTimersOfAFormerRole() {
         Election election = preCandidate();
-        long old = desk.token();
+        long old = host.token();
         election.receive(nowNanos, 2, heartbeat(2, 3, 1, LEASE));
-        desk.clear();
+        host.clear();
         election.fire(nowNanos + LEASE, old);
-        assertTrue(desk.sent.isEmpty() && desk.events.isEmpty() && desk.planned.isEmpty());
+        assertTrue(host.sent.isEmpty() && host.events.isEmpty() && host.timers.isEmpty());
     }
 }

@@ -18,7 +18,7 @@ class FormerGroupsTest {
     private static final long GROUP = 7;
     private static final int VOTER = 1;
     private static final int LEADER = 2;
-    private static final int NOBODY_KNOWN = 3;
+    private static final int UNKNOWN = 3;
 
     private final FormerGroups former = new FormerGroups();
 
@@ -27,26 +27,26 @@ class FormerGroupsTest {
     }
 
     @Test
-    void itsLeaderAndItsVoters() {
-        assertTrue(former.decided(GROUP, VOTER));
-        assertTrue(former.decided(GROUP, LEADER));
+    void recognisesTheLeaderAndVotersOfAFormerGroup() {
+        assertTrue(former.wasVoterOrLeader(GROUP, VOTER));
+        assertTrue(former.wasVoterOrLeader(GROUP, LEADER));
     }
 
     @Test
-    void nobodyElse() {
-        assertFalse(former.decided(GROUP, NOBODY_KNOWN));
-        assertFalse(former.decided(GROUP + 1, LEADER));
-        assertFalse(former.decided(GROUP + 1, HardState.NOBODY));
+    void doesNotRecogniseOtherAgentsOrGroups() {
+        assertFalse(former.wasVoterOrLeader(GROUP, UNKNOWN));
+        assertFalse(former.wasVoterOrLeader(GROUP + 1, LEADER));
+        assertFalse(former.wasVoterOrLeader(GROUP + 1, HardState.NOBODY));
     }
 
     @Test
-    void whatItsElectionMustNotForgetIsGivenBack() {
-        HardState kept = Objects.requireNonNull(former.kept().get(GROUP));
+    void retainsTheHardStateOfAFormerGroup() {
+        HardState kept = Objects.requireNonNull(former.hardState().get(GROUP));
         assertEquals(Ids.of(VOTER), kept.configuration().members());
     }
 
     @Test
-    void thoseWhoSpokeForItsLatestUnitsAreRemembered() {
+    void retainsTheNodesOfTheLatestUnits() {
         IntStream.of(10, 11, 12, 13).forEach(unit -> former.leaveUnit(Scene.group(unit, 1, unit)));
         former.leaveUnit(Scene.group(12, 1, 22));
         assertEquals(List.of(Scene.contact(11), Scene.contact(13), Scene.contact(22)), former.nodes());

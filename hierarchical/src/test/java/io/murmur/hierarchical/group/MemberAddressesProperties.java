@@ -24,12 +24,12 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 
-/** The members of a unit whose addresses travel with a message. */
+/** Which addresses are piggybacked on an election message. */
 class MemberAddressesProperties {
     private static final long SECOND = 1_000_000_000L;
     private static final int ENOUGH = 10_000;
 
-    /** Every fifth address is unknown. The others have both lengths. */
+    /** Every fifth address is unknown. The others alternate between IPv4 and IPv6. */
     private static Address address(long id) {
         return new Address(id % 2, (id % 2 == 0 ? 0xFFFFL << 32 : 0) + id, 1);
     }
@@ -38,11 +38,11 @@ class MemberAddressesProperties {
         return new MemberAddresses(id -> id % 5 == 0 ? null : address(id));
     }
 
-    private static ElectionMessage.Circular question(Slice slice) {
+    private static ElectionMessage.Relayable voteRequest(Slice slice) {
         return new ElectionMessage.Vote(7, 1, 1, slice, new Stamp(1, 1));
     }
 
-    private static ElectionMessage.Circular heartbeat() {
+    private static ElectionMessage.Relayable heartbeat() {
         return new ElectionMessage.Heartbeat(7, 1, 1, Slice.NONE, 1, SECOND, 1, Ids.NONE, Electorate.NONE);
     }
 
@@ -55,26 +55,26 @@ class MemberAddressesProperties {
     }
 
     @Property
-    void namesTheSliceFirstThenWhoCameLastThenOthersAsManyAsFitAndNobodyTwice(
+    void listsTheSliceThenNewMembersThenOthersWithoutDuplicates(
             @ForAll @IntRange(min = 1, max = 60) int before,
             @ForAll @IntRange(max = 12) int came,
             @ForAll @IntRange(max = 12) int cameLast,
             @ForAll @IntRange(max = 50) int first,
             @ForAll @IntRange(max = 0xFFFF) int places,
-            @ForAll @IntRange(max = 1_200) int room) {
+            @ForAll @IntRange(max = 1_200) int space) {
         MemberAddresses addresses = addresses();
         Ids members = ids(1, before + came + cameLast);
-        addresses.become(ids(1, before), 0);
-        addresses.become(ids(1, before + came), 0);
-        addresses.become(members, 0);
+        addresses.setMembers(ids(1, before), 0);
+        addresses.setMembers(ids(1, before + came), 0);
+        addresses.setMembers(members, 0);
         Slice slice = places == 0 ? Slice.NONE : new Slice(first, places, 0);
-        List<Contact> named = addresses.beside(question(slice), room, 0);
+        List<Contact> named = addresses.select(voteRequest(slice), space, 0);
 
         List<Set<Long>> turns = new ArrayList<>();
         turns.add(new HashSet<>());
-        for (int place = 0; place < members.size(); place++) {
-            if (slice.contains(place)) {
-                turns.getFirst().add(members.at(place));
+        for (int index = 0; index < members.size(); index++) {
+            if (slice.contains(index)) {
+                turns.getFirst().add(members.at(index));
             }
         }
         turns.add(set(LongStream.rangeClosed(before + came + 1L, members.size())));
@@ -91,11 +91,11 @@ class MemberAddressesProperties {
         }
         assertEquals(at, named.size());
         int bytes = named.stream().mapToInt(TreeCodec::bytes).sum();
-        assertTrue(bytes <= room && named.size() <= TreeMessage.ROLL_MAX, bytes + " bytes");
+        assertTrue(bytes <= space && named.size() <= TreeMessage.ADDRESS_LIST_MAX, bytes + " bytes");
         boolean all = named.size() == known(LongStream.rangeClosed(1, members.size())).length;
-        boolean full =
-                named.size() == TreeMessage.ROLL_MAX || room - bytes < TreeCodec.bytes(new Contact(1, address(1)));
-        assertTrue(all || full, "there was room for more");
+        boolean full = named.size() == TreeMessage.ADDRESS_LIST_MAX
+                || space - bytes < TreeCodec.bytes(new Contact(1, address(1)));
+        assertTrue(all || full, "more would have fitted");
         named.forEach(contact -> assertEquals(address(contact.id()), contact.address()));
     }
 
@@ -105,40 +105,40 @@ class MemberAddressesProperties {
         return set;
     }
 
-    /** Even if there is little room, the next ones have their turn each time. */
+    /** The rotation advances even if few addresses fit. */
     @Property
-    void namesEverybodyInTurn(
-            @ForAll @IntRange(min = 1, max = Ids.MAX) int size, @ForAll @IntRange(min = 27, max = 1_200) int room) {
+    void rotatesThroughAllMembers(
+            @ForAll @IntRange(min = 1, max = Ids.MAX) int size, @ForAll @IntRange(min = 27, max = 1_200) int space) {
         MemberAddresses addresses = addresses();
-        addresses.become(ids(1, size), 0);
+        addresses.setMembers(ids(1, size), 0);
         Set<Long> named = new HashSet<>();
         for (int i = 0; i < size; i++) {
-            addresses.beside(question(Slice.NONE), room, 0).forEach(contact -> named.add(contact.id()));
+            addresses.select(voteRequest(Slice.NONE), space, 0).forEach(contact -> named.add(contact.id()));
         }
         assertEquals(set(LongStream.of(known(LongStream.rangeClosed(1, size)))), named);
     }
 
     @Property
-    void heartbeatsTellItForFiveSecondsAfterAChangeAndQuestionsAlways(
+    void heartbeatsCarryAddressesForFiveSecondsAndVoteRequestsAlways(
             @ForAll @LongRange(max = 20 * SECOND) long changedNanos,
             @ForAll @LongRange(max = 20 * SECOND) long passedNanos) {
         MemberAddresses addresses = addresses();
-        addresses.become(ids(1, 9), 0);
-        addresses.become(ids(1, 8), changedNanos);
+        addresses.setMembers(ids(1, 9), 0);
+        addresses.setMembers(ids(1, 8), changedNanos);
         long nowNanos = changedNanos + passedNanos;
         assertEquals(
                 passedNanos >= 5 * SECOND,
-                addresses.beside(heartbeat(), ENOUGH, nowNanos).isEmpty());
-        assertFalse(addresses.beside(question(Slice.NONE), ENOUGH, nowNanos).isEmpty());
+                addresses.select(heartbeat(), ENOUGH, nowNanos).isEmpty());
+        assertFalse(addresses.select(voteRequest(Slice.NONE), ENOUGH, nowNanos).isEmpty());
     }
 
     @Example
-    void namesNobodyWhoIsNoMemberAnyMore() {
+    void omitsRemovedMembers() {
         MemberAddresses addresses = addresses();
-        addresses.become(ids(1, 4), 0);
-        addresses.become(ids(1, 9), 0);
-        addresses.become(ids(1, 6), 0);
-        List<Long> named = addresses.beside(heartbeat(), ENOUGH, 0).stream()
+        addresses.setMembers(ids(1, 4), 0);
+        addresses.setMembers(ids(1, 9), 0);
+        addresses.setMembers(ids(1, 6), 0);
+        List<Long> named = addresses.select(heartbeat(), ENOUGH, 0).stream()
                 .map(Contact::id)
                 .toList();
         assertEquals(Set.of(1L, 2L, 3L, 4L, 6L), Set.copyOf(named));

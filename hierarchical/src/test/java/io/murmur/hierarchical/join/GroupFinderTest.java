@@ -8,7 +8,7 @@ import io.murmur.hierarchical.group.FormationSettings;
 import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.ValueInterner;
-import io.murmur.hierarchical.testing.Bench;
+import io.murmur.hierarchical.testing.TestContext;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.KnownTree;
@@ -17,18 +17,18 @@ import io.murmur.protocol.testing.Swarm;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Agent 0 is in a group that is not near. Only the member that it asked may send it to another group. */
+/** Agent 0 is in a distant group. Only the member that it probed may refer it to another. */
 class GroupFinderTest {
-    private static final int LOOKS_MAX = 100;
+    private static final int TICKS_MAX = 100;
     private static final Contact LEADER = contact(1);
-    /** The only member that can be asked, since leaders have enough to do. */
+    /** The only member that is probed, because the leader is skipped. */
     private static final Contact GUIDE = contact(2);
 
-    private static final Contact STRANGER = contact(9);
+    private static final Contact OUTSIDER = contact(9);
     private static final Contact NEARER = contact(20);
     private static final TreeMessage.Referral REFERRAL = new TreeMessage.Referral(1, List.of(NEARER));
 
-    private final Bench bench = new Bench(1, 3);
+    private final TestContext bench = new TestContext(1, 3);
     private final LocalGroups groups = new LocalGroups(
             bench.local,
             HierarchySettings.lan(),
@@ -42,32 +42,32 @@ class GroupFinderTest {
         return new Contact(Swarm.member(index).id(), Swarm.address(index));
     }
 
-    private void ask() {
-        for (int look = 0; look < LOOKS_MAX; look++) {
-            finder.look();
+    private void probe() {
+        for (int tick = 0; tick < TICKS_MAX; tick++) {
+            finder.probe();
             if (bench.host.takeSent().stream().anyMatch(sent -> sent.to().equals(GUIDE.address()))) {
                 return;
             }
         }
-        throw new AssertionError("never asks");
+        throw new AssertionError("no probe was sent");
     }
 
     @Test
-    void nobodySendsAwayWhoDidNotAsk() {
+    void ignoresAnUnsolicitedReferral() {
         assertEquals(List.of(), finder.nearer(REFERRAL, GUIDE.id()));
     }
 
     @Test
-    void takesTheAnswerOfTheGuideOnce() {
-        ask();
+    void acceptsTheProbedMembersReferralOnce() {
+        probe();
         assertEquals(List.of(NEARER), finder.nearer(REFERRAL, GUIDE.id()));
         assertEquals(List.of(), finder.nearer(REFERRAL, GUIDE.id()));
     }
 
     @Test
-    void theWordOfAStrangerIsNeitherTakenNorEndsTheQuestion() {
-        ask();
-        assertTrue(finder.nearer(REFERRAL, STRANGER.id()).isEmpty());
+    void aThirdPartyReferralIsIgnoredAndLeavesTheProbeOpen() {
+        probe();
+        assertTrue(finder.nearer(REFERRAL, OUTSIDER.id()).isEmpty());
         assertEquals(List.of(NEARER), finder.nearer(REFERRAL, GUIDE.id()));
     }
 }

@@ -1,8 +1,8 @@
 package io.murmur.hierarchical.join;
 
-import static io.murmur.hierarchical.testing.Scene.AUNT;
-import static io.murmur.hierarchical.testing.Scene.COUSIN;
 import static io.murmur.hierarchical.testing.Scene.GROUP;
+import static io.murmur.hierarchical.testing.Scene.UNIT_LEADER;
+import static io.murmur.hierarchical.testing.Scene.UNIT_MEMBER;
 import static io.murmur.hierarchical.testing.Scene.contact;
 import static io.murmur.hierarchical.testing.Scene.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -23,13 +23,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** How an agent finds a group and becomes a member of it. */
+/** How an agent finds and joins a group. */
 class JoiningTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long MILLI = 1_000_000L;
 
-    /** Returns the agents that were asked to let it in within some seconds. */
-    private static Set<Address> asked(Scene scene, int seconds) {
+    /** Runs for some seconds, and returns the recipients of join requests. */
+    private static Set<Address> joinTargets(Scene scene, int seconds) {
         scene.rig.run(seconds * SECOND);
         return scene.rig.host().takeSent().stream()
                 .filter(sent -> sent.messages().stream().anyMatch(Message.Join.class::isInstance))
@@ -42,37 +42,43 @@ class JoiningTest {
     }
 
     @Test
-    void whoIsNewAsksThoseTooWhoWereNamedBeside() {
-        Scene scene = Scene.seeker(COUSIN);
+    void aJoiningAgentFallsBackToTheOtherReferredContacts() {
+        Scene scene = Scene.seeker(UNIT_LEADER);
         scene.rig.said();
         while (scene.rig.said().isEmpty()) {
             scene.rig.run(MILLI);
         }
-        scene.hear(COUSIN, new TreeMessage.Referral(0, List.of(contact(COUSIN), contact(AUNT))));
-        assertEquals(List.of(Message.Join.class), classes(scene.rig.saidTo(Swarm.address(COUSIN))), "for it is near");
-        assertEquals(Set.of(Swarm.address(COUSIN), Swarm.address(AUNT)), asked(scene, 20));
+        scene.receive(UNIT_LEADER, new TreeMessage.Referral(0, List.of(contact(UNIT_LEADER), contact(UNIT_MEMBER))));
+        assertEquals(
+                List.of(Message.Join.class),
+                classes(scene.rig.saidTo(Swarm.address(UNIT_LEADER))),
+                "the responder is near");
+        assertEquals(Set.of(Swarm.address(UNIT_LEADER), Swarm.address(UNIT_MEMBER)), joinTargets(scene, 20));
     }
 
     @Test
-    void whoseGroupIsLostAsksSeedsAsWellAsTheTree() {
-        Set<Address> asked = asked(Scene.orphan(COUSIN), 40); // and mates that it believes dead
-        assertTrue(asked.containsAll(List.of(Swarm.address(COUSIN), Swarm.address(AUNT))), "only " + asked);
+    void anOrphanContactsSeedsAndKnownNodes() {
+        Set<Address> joinTargets =
+                joinTargets(Scene.orphan(UNIT_LEADER), 40); // also includes members that it considers dead
+        assertTrue(
+                joinTargets.containsAll(List.of(Swarm.address(UNIT_LEADER), Swarm.address(UNIT_MEMBER))),
+                "only " + joinTargets);
     }
 
-    /** The first heartbeat finds the new member in the election: it need not wait for its next report. */
+    /** The new member accepts the first heartbeat without waiting for its next tick. */
     @Test
-    void whoIsAnsweredIsAMemberAtOnceAndFollowsTheLeader() {
-        Scene scene = Scene.seeker(COUSIN);
-        answer(scene, GROUP);
+    void aJoinResponseMakesTheAgentAMemberThatFollowsTheLeader() {
+        Scene scene = Scene.seeker(UNIT_LEADER);
+        respond(scene, GROUP);
         assertEquals(GROUP, scene.group(0));
-        scene.heartbeat(GROUP, COUSIN, COUSIN, AUNT);
-        assertEquals(id(COUSIN), scene.view().memberships().getFirst().leader());
+        scene.heartbeat(GROUP, UNIT_LEADER, UNIT_LEADER, UNIT_MEMBER);
+        assertEquals(id(UNIT_LEADER), scene.view().memberships().getFirst().leader());
     }
 
     @Test
-    void anAnswerOfAnAgentWithoutGroupsMakesNobodyAMember() {
-        Scene scene = Scene.seeker(COUSIN);
-        answer(scene, 0);
+    void aResponseWithoutAGroupCreatesNoMembership() {
+        Scene scene = Scene.seeker(UNIT_LEADER);
+        respond(scene, 0);
         assertEquals(List.of(), scene.view().memberships());
     }
 
@@ -82,16 +88,16 @@ class JoiningTest {
         scene.rig.run(600 * SECOND);
         assertEquals(List.of(), scene.view().memberships());
 
-        scene.rig.agent().seeds(scene.rig.nowNanos(), SeedList.of(List.of(Swarm.address(COUSIN))));
-        assertEquals(1, scene.told(COUSIN).size());
-        answer(scene, GROUP);
+        scene.rig.agent().seeds(scene.rig.nowNanos(), SeedList.of(List.of(Swarm.address(UNIT_LEADER))));
+        assertEquals(1, scene.sentTo(UNIT_LEADER).size());
+        respond(scene, GROUP);
 
         assertEquals(GROUP, scene.group(0));
     }
 
     @Test
     void anAgentFoundsATreeOnceItsSeedsNameItAlone() {
-        Scene scene = Scene.seeker(COUSIN);
+        Scene scene = Scene.seeker(UNIT_LEADER);
         scene.rig.run(600 * SECOND);
         assertEquals(Lifecycle.JOINING, scene.rig.agent().lifecycle());
 
@@ -103,18 +109,18 @@ class JoiningTest {
     }
 
     @Test
-    void aSeparateTreeHailsSeedsThatAppearLater() {
-        Scene scene = Scene.top(COUSIN);
+    void aSeparateTreeSendsDiscoveryToSeedsAddedLater() {
+        Scene scene = Scene.top(UNIT_LEADER);
         scene.rig.run(30 * SECOND);
 
-        scene.rig.agent().seeds(scene.rig.nowNanos(), SeedList.of(List.of(Swarm.address(AUNT))));
+        scene.rig.agent().seeds(scene.rig.nowNanos(), SeedList.of(List.of(Swarm.address(UNIT_MEMBER))));
         scene.rig.run(30 * SECOND);
 
-        assertTrue(scene.told(AUNT).stream().anyMatch(TreeMessage.Hail.class::isInstance));
+        assertTrue(scene.sentTo(UNIT_MEMBER).stream().anyMatch(TreeMessage.Discovery.class::isInstance));
     }
 
-    private static void answer(Scene scene, long group) {
-        Message known = new Message.Known(Swarm.member(COUSIN));
-        scene.rig.hear(COUSIN, Datagram.from(id(COUSIN), known).withGroup(group, Scope.GROUP));
+    private static void respond(Scene scene, long group) {
+        Message known = new Message.Known(Swarm.member(UNIT_LEADER));
+        scene.rig.hear(UNIT_LEADER, Datagram.from(id(UNIT_LEADER), known).withGroup(group, Scope.GROUP));
     }
 }

@@ -8,7 +8,7 @@ import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.TreeEvent;
 import io.murmur.hierarchical.group.ValueInterner;
-import io.murmur.hierarchical.testing.Bench;
+import io.murmur.hierarchical.testing.TestContext;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
@@ -22,14 +22,14 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Which descriptors of its unit an agent believes. Member 1 told agent 0 what the unit lists. */
+/** Which descriptors an agent accepts. Agent 0 has received the unit's index from member 1. */
 class DescriptorFetchTest {
     private static final long UNIT = 50;
-    private static final long STRANGER = Swarm.member(9).id();
+    private static final long OUTSIDER = Swarm.member(9).id();
     private static final Descriptor HELD = group(60, 1);
     private static final Descriptor LISTED = group(61, 2, 3);
 
-    private final Bench bench = new Bench(1, 3);
+    private final TestContext bench = new TestContext(1, 3);
     private final LocalGroups groups = new LocalGroups(
             bench.local,
             HierarchySettings.lan(),
@@ -40,7 +40,7 @@ class DescriptorFetchTest {
 
     DescriptorFetchTest() {
         TreeMessage.Index index = new TreeMessage.Index(1, UNIT, List.of(HELD.fingerprint(), LISTED.fingerprint()));
-        sync.index(index, Swarm.member(1).id(), new Reply().begin(bench.local, Swarm.address(1), Scope.GROUP));
+        sync.onIndex(index, Swarm.member(1).id(), new Reply().begin(bench.local, Swarm.address(1), Scope.GROUP));
         bench.host.takeEvents();
     }
 
@@ -53,38 +53,38 @@ class DescriptorFetchTest {
     }
 
     private void listed(long from, Descriptor... groups) {
-        sync.listing(new TreeMessage.Listing(1, UNIT, List.of(groups)), from);
+        sync.onListing(new TreeMessage.Listing(1, UNIT, List.of(groups)), from);
     }
 
     private Directory directory() {
         return Objects.requireNonNull(groups.tree().directory(1));
     }
 
-    private void refuses(Descriptor... groups) {
+    private void assertRejects(Descriptor... groups) {
         Directory before = directory();
-        listed(STRANGER, groups);
+        listed(OUTSIDER, groups);
         assertEquals(
-                List.of(new TreeEvent.Refused(STRANGER, TreeEvent.Reason.NOT_THE_LEADER)), bench.host.takeEvents());
+                List.of(new TreeEvent.Refused(OUTSIDER, TreeEvent.Reason.NOT_THE_LEADER)), bench.host.takeEvents());
         assertEquals(before.digest(), directory().digest());
         assertNull(directory().find(LISTED.group()));
     }
 
     @Test
-    void takesWhatTheLeaderListsFromAnybody() {
-        listed(STRANGER, LISTED);
+    void acceptsIndexedDescriptorsFromAnySender() {
+        listed(OUTSIDER, LISTED);
         assertEquals(LISTED, directory().find(LISTED.group()));
         assertEquals(List.of(), bench.host.takeEvents());
     }
 
     @Test
-    void refusesWhatOthersSayOfAGroupUnderTheNumberThatTheLeaderLists() {
-        refuses(group(61, 9, 3));
-        refuses(group(61, 3, 2));
-        refuses(group(61));
+    void rejectsAlteredDescriptorsWithTheIndexedVersion() {
+        assertRejects(group(61, 9, 3));
+        assertRejects(group(61, 3, 2));
+        assertRejects(group(61));
     }
 
     @Test
-    void refusesAllWhereOneIsNotWhatTheLeaderLists() {
-        refuses(LISTED, group(62, 9));
+    void rejectsAListingWithAnyUnindexedDescriptor() {
+        assertRejects(LISTED, group(62, 9));
     }
 }

@@ -11,8 +11,8 @@ import io.murmur.hierarchical.group.HierarchySettings;
 import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.ValueInterner;
-import io.murmur.hierarchical.testing.Bench;
 import io.murmur.hierarchical.testing.Scene;
+import io.murmur.hierarchical.testing.TestContext;
 import io.murmur.hierarchical.tree.KnownTree;
 import io.murmur.hierarchical.tree.Summary;
 import io.murmur.hierarchical.wire.Ids;
@@ -25,13 +25,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** How many members a leader tells of the units above in one interval. Agent 0 may send 100 datagrams in it. */
+/** How many members a leader updates about the units above per interval. Agent 0's send limit is 100 datagrams. */
 class LeaderDirectoryTest {
     private static final HierarchySettings SETTINGS = HierarchySettings.lan();
     private static final long GROUP = 60;
     private static final int MEMBERS = 90;
 
-    private final Bench bench = new Bench(1, MEMBERS);
+    private final TestContext bench = new TestContext(1, MEMBERS);
     private final KnownTree tree = new KnownTree(List.of(group(GROUP, 0, 0), group(61, 1, 0)), List.of());
     private final LocalGroups groups =
             new LocalGroups(bench.local, SETTINGS, ElectionStore.FORGETFUL, ValueInterner.NONE, tree);
@@ -40,8 +40,8 @@ class LeaderDirectoryTest {
     private final LocalGroup membership =
             new LocalGroup(0, GROUP, 0, kept, bench.local, groups, SETTINGS.election(), 50);
 
-    /** All members report that they know nothing of the units above. Returns how many are told. */
-    private long told() {
+    /** Delivers an outdated report from every member. Returns the number of responses. */
+    private long updated() {
         bench.host.takeSent();
         IntStream.range(1, MEMBERS).forEach(this::report);
         return bench.host.takeSent().size();
@@ -51,7 +51,7 @@ class LeaderDirectoryTest {
         TreeMessage.Report report = new TreeMessage.Report(
                 0, GROUP, 0, null, new Summary(1, 0, 0, 0, 0, 0, 1, false), 0, sync.digest(0, Scene.id(member)));
         Reply reply = new Reply().begin(bench.local, Swarm.address(member), Scope.GROUP);
-        sync.leaderDirectory().answer(membership, report, Scene.id(member), 1, false, reply);
+        sync.leaderDirectory().respond(membership, report, Scene.id(member), 1, false, reply);
         reply.flush();
     }
 
@@ -61,22 +61,22 @@ class LeaderDirectoryTest {
     }
 
     @Test
-    void untilItHasSentHalfOfWhatItMay() {
-        assertEquals(50, told());
+    void updatesMembersUpToHalfOfTheSendLimit() {
+        assertEquals(50, updated());
     }
 
     @Test
-    void someEvenIfItHasSentThatAlready() {
+    void updatesAMinimumEvenBeyondHalfOfTheSendLimit() {
         send(60);
-        assertEquals(HierarchySettings.TOLD_MAX, told());
+        assertEquals(HierarchySettings.UPDATES_PER_INTERVAL, updated());
     }
 
-    /** Chance decides, since there were too many requests before. */
+    /** Admission is random, because the previous interval was overloaded. */
     @Test
-    void neverMore() {
-        told();
+    void staysWithinHalfOfTheSendLimitUnderSustainedLoad() {
+        updated();
         bench.pass(SETTINGS.intervalNanos());
-        long told = told();
-        assertTrue(told > 25 && told <= 50, told + " told");
+        long updated = updated();
+        assertTrue(updated > 25 && updated <= 50, updated + " updated");
     }
 }

@@ -11,8 +11,8 @@ import io.murmur.hierarchical.group.LocalGroup;
 import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.reshape.MembersByLocation.Neighbour;
-import io.murmur.hierarchical.testing.Bench;
 import io.murmur.hierarchical.testing.Scene;
+import io.murmur.hierarchical.testing.TestContext;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.KnownTree;
@@ -38,8 +38,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /**
- * When a group is split, every member is told once, of its own half. Some are also told where the others of the half
- * are.
+ * In a split, every member receives the order for its own half exactly once. Some also receive that half's addresses.
  */
 class GroupSplitProperties {
     private static final long GROUP = 1_007;
@@ -48,16 +47,16 @@ class GroupSplitProperties {
     private static final HierarchySettings SETTINGS = HierarchySettings.lan();
 
     /**
-     * What a split led to: the orders that each member got from the leader or a relay, the addresses that the leader
-     * told it, and the number of datagrams that the leader sent.
+     * The outcome of a split: the orders that members received, the addresses sent to each, and the number of datagrams
+     * that the leader sent.
      */
-    private record Told(List<Telling> queue, Map<Long, Set<Long>> called, int datagrams) {}
+    private record Outcome(List<Delivery> queue, Map<Long, Set<Long>> addressesSent, int datagrams) {}
 
-    private record Telling(long member, TreeMessage.Founding order, boolean relayed) {}
+    private record Delivery(long member, TreeMessage.Split order, boolean relayed) {}
 
-    /** Agent 0 splits a group or unit in which so many have votes. The first of those are its nodes. */
-    private static Told divide(int level, int members, int voters) {
-        Bench bench = new Bench(1, 1);
+    /** Agent 0 splits a group or unit. The first voters are its nodes. */
+    private static Outcome runSplit(int level, int members, int voters) {
+        TestContext bench = new TestContext(1, 1);
         Descriptor group = new Descriptor(
                 GROUP,
                 level,
@@ -77,7 +76,7 @@ class GroupSplitProperties {
         Ids ids = Ids.of(IntStream.range(0, voters).mapToLong(Scene::id).toArray());
         HardState kept = HardState.fresh(Configuration.founding(ids));
         LocalGroup membership = new LocalGroup(level, GROUP, 0, kept, bench.local, groups, SETTINGS.election(), 50);
-        return tell(bench, new GroupSplit(groups, membership, sorted(members)));
+        return drain(bench, new GroupSplit(groups, membership, sorted(members)));
     }
 
     private static List<Neighbour> sorted(int members) {
@@ -87,28 +86,28 @@ class GroupSplitProperties {
                 .toList();
     }
 
-    private static Told tell(Bench bench, GroupSplit split) {
+    private static Outcome drain(TestContext bench, GroupSplit split) {
         OrderQueue queue = new OrderQueue(bench.local, SETTINGS);
-        split.tell(queue, SETTINGS.formation().relays());
+        split.enqueue(queue, SETTINGS.formation().relays());
         for (int i = 0; i < 20; i++) {
             bench.pass(INTERVAL);
             queue.fire();
         }
         List<RecordingHost.Sent> sent = bench.host.takeSent();
-        Told told = new Told(new ArrayList<>(), new HashMap<>(), sent.size());
-        sent.forEach(datagram -> take(datagram, told));
-        return told;
+        Outcome outcome = new Outcome(new ArrayList<>(), new HashMap<>(), sent.size());
+        sent.forEach(datagram -> collect(datagram, outcome));
+        return outcome;
     }
 
-    private static void take(RecordingHost.Sent sent, Told into) {
+    private static void collect(RecordingHost.Sent sent, Outcome into) {
         for (Message message : sent.messages()) {
             Bytes body = ((Message.Extension) message).body();
-            if (TreeCodec.read(body) instanceof TreeMessage.Founding order) {
-                into.queue.add(new Telling(member(sent), order, false));
-                order.relayTo().forEach(to -> into.queue.add(new Telling(to.id(), order, true)));
-            } else if (TreeCodec.read(body) instanceof TreeMessage.Roll addresses) {
-                Set<Long> called = into.called.computeIfAbsent(member(sent), nobody -> new HashSet<>());
-                addresses.members().forEach(member -> called.add(member.id()));
+            if (TreeCodec.read(body) instanceof TreeMessage.Split order) {
+                into.queue.add(new Delivery(member(sent), order, false));
+                order.relayTo().forEach(to -> into.queue.add(new Delivery(to.id(), order, true)));
+            } else if (TreeCodec.read(body) instanceof TreeMessage.AddressList addresses) {
+                Set<Long> addressesSent = into.addressesSent.computeIfAbsent(member(sent), _ -> new HashSet<>());
+                addresses.members().forEach(member -> addressesSent.add(member.id()));
             }
         }
     }
@@ -122,49 +121,52 @@ class GroupSplitProperties {
     }
 
     @Property(tries = 40)
-    void everybodyButTheLeaderIsToldOnceOfItsHalf(
+    void everyFollowerReceivesTheOrderForItsHalfOnce(
             @ForAll @IntRange(min = 0, max = 1) int level,
             @ForAll @IntRange(min = 5, max = 160) int members,
             @ForAll @IntRange(min = 1, max = 128) int voters) {
-        List<Telling> told = divide(level, members, Math.min(members, voters)).queue();
+        List<Delivery> outcome =
+                runSplit(level, members, Math.min(members, voters)).queue();
         List<Long> others =
                 IntStream.range(1, members).mapToObj(Scene::id).sorted().toList();
-        assertEquals(others, told.stream().map(Telling::member).sorted().toList());
-        told.forEach(telling -> assertTrue(holds(telling), "of the half that it is in"));
+        assertEquals(others, outcome.stream().map(Delivery::member).sorted().toList());
+        outcome.forEach(delivery -> assertTrue(holds(delivery), "of the half that it is in"));
     }
 
-    private static boolean holds(Telling telling) {
+    private static boolean holds(Delivery delivery) {
         return IntStream.range(0, 256)
-                .filter(index -> Scene.id(index) == telling.member())
-                .allMatch(index -> telling.order().side().holds(Location.of(Swarm.member(index))));
+                .filter(index -> Scene.id(index) == delivery.member())
+                .allMatch(index -> delivery.order().side().holds(Location.of(Swarm.member(index))));
     }
 
-    /** A member without a vote in a unit knows nobody there but its leader, and takes the order from nobody else. */
+    /** A non-voter in a unit knows only the leader, and accepts the order from no other member. */
     @Property(tries = 40)
-    void inAUnitOnlyVotersAreToldByOthers(
+    void inAUnitOnlyVotersReceiveRelayedOrders(
             @ForAll @IntRange(min = 5, max = 160) int members, @ForAll @IntRange(min = 1, max = 128) int voters) {
         List<Long> voting = IntStream.range(0, voters).mapToObj(Scene::id).toList();
-        divide(1, members, Math.min(members, voters)).queue().stream()
-                .filter(Telling::relayed)
-                .forEach(telling -> assertTrue(voting.contains(telling.member())));
+        runSplit(1, members, Math.min(members, voters)).queue().stream()
+                .filter(Delivery::relayed)
+                .forEach(delivery -> assertTrue(voting.contains(delivery.member())));
     }
 
     @Property(tries = 40)
-    void fewDatagramsOfTheLeaderAreEnoughForAGroup(@ForAll @IntRange(min = 129, max = 160) int members) {
+    void relaysBoundTheLeadersDatagramsInASplit(@ForAll @IntRange(min = 129, max = 160) int members) {
         int most = members / (1 + SETTINGS.formation().relays()) + 4;
-        assertTrue(divide(0, members, 128).datagrams() <= most);
+        assertTrue(runSplit(0, members, 128).datagrams() <= most);
     }
 
-    /** A node of a half may have to lead it, and must be able to find the others. */
+    /** A half's node may have to lead it, and so must be able to reach its members. */
     @Property(tries = 40)
-    void whoSpeaksForAPartOfAUnitIsToldWhereAllOfItAre(
+    void theNodesOfEachHalfOfAUnitReceiveItsAddresses(
             @ForAll @IntRange(min = 5, max = 160) int members, @ForAll @IntRange(min = 1, max = 128) int voters) {
-        Told told = divide(1, members, Math.min(members, voters));
-        for (Telling telling : told.queue()) {
-            for (Contact node : telling.order().half().nodes()) {
-                boolean itself = node.id() == Scene.id(0); // which has known them all along
+        Outcome outcome = runSplit(1, members, Math.min(members, voters));
+        for (Delivery delivery : outcome.queue()) {
+            for (Contact node : delivery.order().half().nodes()) {
+                boolean itself = node.id() == Scene.id(0); // the leader already knows them
                 assertTrue(itself
-                        || told.called().getOrDefault(node.id(), Set.of()).contains(telling.member()));
+                        || outcome.addressesSent()
+                                .getOrDefault(node.id(), Set.of())
+                                .contains(delivery.member()));
             }
         }
     }

@@ -11,12 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A group is split where zones meet, at the widest ones first, if that leaves both halves large enough. */
+/** A group is split at the widest zone boundary that leaves both halves large enough. */
 class MembersByLocationTest {
-    /**
-     * Returns the border for some agents of each zone, in the order of their locations. Each zone comes with the number
-     * of its agents.
-     */
+    /** Returns the split index for pairs of zone and agent count, given in location order. */
     private static int border(Object... zonesAndCounts) {
         List<Neighbour> sorted = new ArrayList<>();
         for (int i = 0; i < zonesAndCounts.length; i += 2) {
@@ -31,24 +28,24 @@ class MembersByLocationTest {
     }
 
     @Test
-    void inTheMiddleWhereZonesSayNothing() {
+    void splitsInTheMiddleOfASingleZone() {
         assertEquals(65, border("", 129));
         assertEquals(2, border("a", 4));
     }
 
     @Test
-    void betweenZonesNearTheMiddle() {
+    void splitsAtTheZoneBoundaryNearestTheMiddle() {
         assertEquals(50, border("a", 50, "b", 79));
         assertEquals(70, border("a", 50, "b", 20, "c", 59));
     }
 
     @Test
-    void betweenWideZonesBeforeNarrowOnes() {
+    void prefersWideZoneBoundaries() {
         assertEquals(80, border("eu/1", 64, "eu/2", 16, "us/1", 49));
     }
 
     @Test
-    void notWhereAHalfWouldBeTooSmall() {
+    void ignoresBoundariesThatLeaveAHalfTooSmall() {
         assertEquals(65, border("a", 20, "b", 109));
         assertEquals(65, border("a", 109, "b", 20));
     }

@@ -18,8 +18,8 @@ import io.murmur.hierarchical.tree.Side;
 import io.murmur.hierarchical.wire.Ids;
 import io.murmur.hierarchical.wire.TreeCodec;
 import io.murmur.hierarchical.wire.TreeMessage;
-import io.murmur.hierarchical.wire.TreeMessage.Founding;
-import io.murmur.hierarchical.wire.TreeMessage.Founding.Half;
+import io.murmur.hierarchical.wire.TreeMessage.Split;
+import io.murmur.hierarchical.wire.TreeMessage.Split.Half;
 import io.murmur.protocol.roster.Address;
 import io.murmur.protocol.state.Scope;
 import io.murmur.protocol.testing.Datagram;
@@ -32,9 +32,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a member does when it hears that its group is split. Agent 0 is on the upper side of every split here. */
+/** How a member handles a split order. Agent 0 is always in the upper half. */
 class ReshapeOrdersTest {
-    private static final int MATE = 3;
+    private static final int PEER = 3;
     private static final long NEAR = 5_001;
     private static final long FAR = 5_003;
     private static final long SECOND = 1_000_000_000L;
@@ -45,9 +45,9 @@ class ReshapeOrdersTest {
         return Ids.of(IntStream.of(members).mapToLong(Scene::id).toArray()).sorted();
     }
 
-    private static Founding split(long group, boolean upper, long half, long other, int... founders) {
+    private static Split split(long group, boolean upper, long half, long other, int... founders) {
         List<Contact> nodes = List.of(contact(founders[0]));
-        return new Founding(
+        return new Split(
                 0,
                 group,
                 9,
@@ -59,13 +59,13 @@ class ReshapeOrdersTest {
                 List.of());
     }
 
-    /** The order as founders of this agent's half get it. */
-    private static Founding near(int... founders) {
+    /** The order for the founders of this agent's half. */
+    private static Split near(int... founders) {
         return split(GROUP, true, NEAR, FAR, founders);
     }
 
-    /** The order as founders of the other half get it. */
-    private static Founding far(int... founders) {
+    /** The order for the founders of the other half. */
+    private static Split far(int... founders) {
         return split(GROUP, false, FAR, NEAR, founders);
     }
 
@@ -75,48 +75,48 @@ class ReshapeOrdersTest {
     }
 
     @Test
-    void aFounderOfItsHalfBeginsWithAVote() {
-        scene.hear(MATE, near(1, 0));
+    void aFounderStartsAsAVoter() {
+        scene.receive(PEER, near(1, 0));
         assertEquals(NEAR, scene.group(0));
         assertTrue(votes());
     }
 
     @Test
-    void whoIsNoFounderBeginsWithout() {
-        scene.hear(MATE, near(1, 2));
+    void aNonFounderStartsWithoutAVote() {
+        scene.receive(PEER, near(1, 2));
         assertEquals(NEAR, scene.group(0));
         assertFalse(votes());
     }
 
     @Test
-    void whoIsToldOfTheOtherHalfAsNoFounderGoesOverToItsOwnAtOnce() {
-        scene.hear(MATE, far(2).brief());
+    void aBriefOrderForTheOtherHalfAppliesImmediately() {
+        scene.receive(PEER, far(2).brief());
         assertEquals(NEAR, scene.group(0));
         assertFalse(votes());
     }
 
     @Test
-    void whoHearsWhatTheOtherFoundersAreToldWaitsToBeToldThatItIsOne() {
-        scene.hear(MATE, far(2));
+    void anOrderForTheOtherHalfsFoundersIsDeferred() {
+        scene.receive(PEER, far(2));
         assertEquals(GROUP, scene.group(0));
-        scene.hear(MATE, near(1, 0));
+        scene.receive(PEER, near(1, 0));
         assertEquals(NEAR, scene.group(0));
         assertTrue(votes());
     }
 
     @Test
-    void butNotForLong() {
-        scene.hear(MATE, far(2));
+    void aDeferredOrderAppliesAtTheNextTick() {
+        scene.receive(PEER, far(2));
         scene.rig.run(2 * SECOND);
         assertEquals(NEAR, scene.group(0));
         assertFalse(votes());
     }
 
     @Test
-    void anOrderIsRelayedToWhomItIsToBeAndNoFurther() {
-        Founding order = near(1, 0);
-        scene.hear(
-                MATE,
+    void relaysAnOrderToALimitedNumberOfTargets() {
+        Split order = near(1, 0);
+        scene.receive(
+                PEER,
                 order.relayedTo(IntStream.range(50, 66).mapToObj(Scene::contact).toList()));
         scene.rig.run(SECOND / 2);
         Set<Address> most = IntStream.range(50, 50 + FormationSettings.lan().relays())
@@ -126,35 +126,35 @@ class ReshapeOrdersTest {
     }
 
     private Set<Address> sentTo(TreeMessage message) {
-        Message said = new Message.Extension(TreeCodec.write(message));
+        Message extension = new Message.Extension(TreeCodec.write(message));
         return scene.rig.host().takeSent().stream()
-                .filter(sent -> sent.messages().contains(said))
+                .filter(sent -> sent.messages().contains(extension))
                 .map(RecordingHost.Sent::to)
                 .collect(Collectors.toSet());
     }
 
     @Test
-    void whoStillSpeaksForAGroupIsToldWhatBecameOfItAndOfWhatItBecame() {
-        Founding again = split(NEAR, true, NEAR + 10, FAR + 10, 1, 0);
-        scene.hear(MATE, near(1, 0));
-        scene.hear(MATE, again);
+    void redirectsAStaleMemberThroughSuccessiveSplits() {
+        Split again = split(NEAR, true, NEAR + 10, FAR + 10, 1, 0);
+        scene.receive(PEER, near(1, 0));
+        scene.receive(PEER, again);
         assertEquals(NEAR + 10, scene.group(0));
-        speaks(MATE, GROUP);
-        assertEquals(List.of(near(1, 0), again), scene.told(MATE));
+        sendsAs(PEER, GROUP);
+        assertEquals(List.of(near(1, 0), again), scene.sentTo(PEER));
     }
 
-    /** An agent that knows the orders for both halves knows all founders. */
+    /** An agent that has the orders for both halves knows all founders. */
     @Test
-    void whoIsNoFounderIsToldSoByThoseWhoKnow() {
-        scene.hear(MATE, far(2));
-        scene.hear(MATE, near(1, 0));
-        speaks(2, GROUP);
-        assertEquals(List.of(far(2)), scene.told(2));
-        speaks(MATE, GROUP);
-        assertEquals(List.of(far(2).brief()), scene.told(MATE));
+    void redirectsFoundersWithTheFullOrderAndOthersWithTheBriefOne() {
+        scene.receive(PEER, far(2));
+        scene.receive(PEER, near(1, 0));
+        sendsAs(2, GROUP);
+        assertEquals(List.of(far(2)), scene.sentTo(2));
+        sendsAs(PEER, GROUP);
+        assertEquals(List.of(far(2).brief()), scene.sentTo(PEER));
     }
 
-    private void speaks(int index, long group) {
+    private void sendsAs(int index, long group) {
         scene.rig.said();
         scene.rig.hear(index, Datagram.from(id(index), new Message.Digest(1)).withGroup(group, Scope.GROUP));
     }

@@ -19,18 +19,18 @@ import org.junit.jupiter.api.Test;
 class AnnouncementsTest {
     private static final int MEMBERS = 60;
 
-    private record Heard(Address by, long key) {}
+    private record Received(Address by, long key) {}
 
     /**
-     * All members in turn announce one entry, two entries of another time slot, or all three. Returns the members that
-     * each entry is offered to.
+     * Every member announces one entry. With {@code others}, some also announce two entries of other time slots.
+     * Returns the senders of the offers, by recipient and entry.
      */
-    private static Map<Heard, List<Address>> everybodyTells(boolean others) {
-        Map<Heard, List<Address>> heard = new HashMap<>();
+    private static Map<Received, List<Address>> announceFromAll(boolean others) {
+        Map<Received, List<Address>> received = new HashMap<>();
         for (int index = 0; index < MEMBERS; index++) {
-            Stage stage = new Stage(index, MEMBERS);
-            Announcements announcements =
-                    new Announcements(stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, Stage.TIMER);
+            MulticastFixture stage = new MulticastFixture(index, MEMBERS);
+            Announcements announcements = new Announcements(
+                    stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, MulticastFixture.TIMER);
             announcements.add(stage.hold(stage.entry("one", 0)), 1);
             if (others && index % 3 == 0) {
                 announcements.add(stage.hold(stage.entry("late", 1_000)), 1);
@@ -39,34 +39,34 @@ class AnnouncementsTest {
             stage.run(Swarm.SECOND, announcements::fire);
             for (RecordingHost.Sent sent : stage.host.takeSent()) {
                 for (Message message : sent.messages()) {
-                    Heard what = new Heard(sent.to(), ((Message.Offer) message).key());
-                    heard.computeIfAbsent(what, any -> new ArrayList<>()).add(Swarm.address(index));
+                    Received what = new Received(sent.to(), ((Message.Offer) message).key());
+                    received.computeIfAbsent(what, any -> new ArrayList<>()).add(Swarm.address(index));
                 }
             }
         }
-        return heard;
+        return received;
     }
 
     @Test
-    void everyMemberHearsOfAnEntryFromAsManyDifferentMatesAsEveryMemberTells() {
-        Entry one = new Stage(0, 2).entry("one", 0);
-        int told =
+    void everyMemberReceivesOffersFromAsManyPeersAsTheFanout() {
+        Entry one = new MulticastFixture(0, 2).entry("one", 0);
+        int fanout =
                 SpreadSettings.lan().announcements().stream().mapToInt(i -> i).sum();
         for (boolean others : new boolean[] {false, true}) {
-            Map<Heard, List<Address>> heard = everybodyTells(others);
+            Map<Received, List<Address>> received = announceFromAll(others);
             for (int index = 0; index < MEMBERS; index++) {
-                Set<Address> by = new HashSet<>(heard.getOrDefault(
-                        new Heard(Swarm.address(index), one.key().prefix()), List.of()));
-                assertEquals(told, by.size(), "member " + index + (others ? ", others are told, too" : ""));
+                Set<Address> by = new HashSet<>(received.getOrDefault(
+                        new Received(Swarm.address(index), one.key().prefix()), List.of()));
+                assertEquals(fanout, by.size(), "member " + index + (others ? ", with other entries" : ""));
             }
         }
     }
 
     @Test
-    void whatWasOvertakenIsNotAnnounced() {
-        Stage stage = new Stage(0, MEMBERS);
-        Announcements announcements =
-                new Announcements(stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, Stage.TIMER);
+    void aSupersededEntryIsNotAnnounced() {
+        MulticastFixture stage = new MulticastFixture(0, MEMBERS);
+        Announcements announcements = new Announcements(
+                stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, MulticastFixture.TIMER);
         announcements.add(stage.hold(stage.entry("one", 0)), 1);
         stage.hold(stage.entry("one", 1));
         stage.run(Swarm.SECOND, announcements::fire);
@@ -74,16 +74,16 @@ class AnnouncementsTest {
     }
 
     @Test
-    void whoHasSentHalfOfItsBoundLeavesOfferingToTheOthers() {
-        Stage stage = new Stage(0, MEMBERS);
-        Announcements announcements =
-                new Announcements(stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, Stage.TIMER);
+    void offersStopAtHalfOfTheSendLimit() {
+        MulticastFixture stage = new MulticastFixture(0, MEMBERS);
+        Announcements announcements = new Announcements(
+                stage.local, stage.settings, () -> KnownTree.NONE, stage.budget, MulticastFixture.TIMER);
         announcements.add(stage.hold(stage.entry("one", 0)), 0);
         for (int i = 0; i < stage.local.limiter().regularMax() / 2 - 1; i++) {
             stage.local.send(Swarm.address(1), new Message.Nack(i));
         }
         stage.host.takeSent();
-        stage.run(Stage.INTERVAL_NANOS / 2, announcements::fire);
+        stage.run(MulticastFixture.INTERVAL_NANOS / 2, announcements::fire);
         assertEquals(1, stage.host.takeSent().size());
     }
 }

@@ -32,15 +32,15 @@ class MulticastTest {
     private static final int MEMBERS = 100;
     private static final int NODES = 7;
 
-    private final Stage stage = new Stage(0, MEMBERS);
-    private final Descriptor group = Stage.group(1, 0, 0, NODES);
-    private final Descriptor unit = Stage.group(2, 1, 200, 4);
+    private final MulticastFixture stage = new MulticastFixture(0, MEMBERS);
+    private final Descriptor group = MulticastFixture.group(1, 0, 0, NODES);
+    private final Descriptor unit = MulticastFixture.group(2, 1, 200, 4);
     private final Multicast multicast = new Multicast(
             stage.local,
             stage.settings,
-            () -> new KnownTree(List.of(group, unit, Stage.group(3, 2, 300, 4)), List.of()),
+            () -> new KnownTree(List.of(group, unit, MulticastFixture.group(3, 2, 300, 4)), List.of()),
             stage.budget,
-            Stage.TIMER);
+            MulticastFixture.TIMER);
 
     private List<RecordingHost.Sent> run(long millis) {
         stage.run(millis * Swarm.MILLI, multicast::fire);
@@ -48,7 +48,7 @@ class MulticastTest {
     }
 
     private void hear(int from, SpreadMessage.Carry carry, Entry... entries) {
-        List<Message> messages = new ArrayList<>(List.of(Stage.wrapped(carry)));
+        List<Message> messages = new ArrayList<>(List.of(MulticastFixture.wrapped(carry)));
         for (Entry entry : entries) {
             messages.add(new Message.Push(1, stage.hold(entry)));
         }
@@ -62,14 +62,14 @@ class MulticastTest {
     }
 
     private static List<Integer> numbers(RecordingHost.Sent sent) {
-        return Stage.spoken(sent)
+        return MulticastFixture.decoded(sent)
                 .map(message -> ((SpreadMessage.Carry) message).number())
                 .toList();
     }
 
-    /** That holds for any number of jobs, and whether answers arrive or not. */
+    /** Holds for any number of jobs, with or without acknowledgements. */
     @Test
-    void nobodySendsMoreInAnIntervalThanItsBounds() {
+    void staysWithinTheSendLimitInEveryInterval() {
         int most = 0;
         for (int interval = 0; interval < 20; interval++) {
             for (int i = 0; interval < 10 && i < 40; i++) {
@@ -79,7 +79,8 @@ class MulticastTest {
                         stage.entry("key-" + interval + "-" + i, interval * 200L));
             }
             List<RecordingHost.Sent> sent = run(200);
-            long payloads = sent.stream().filter(Stage::carriesEntries).count();
+            long payloads =
+                    sent.stream().filter(MulticastFixture::carriesEntries).count();
             assertTrue(payloads <= stage.settings.payloadsMax(), payloads + " payloads");
             assertTrue(sent.size() <= stage.local.limiter().regularMax(), sent.size() + " datagrams");
             most = Math.max(most, (int) payloads);
@@ -91,33 +92,30 @@ class MulticastTest {
         hear(400, new SpreadMessage.Carry(0, job, 0, 0), entry);
     }
 
-    /**
-     * Returns the places in the group of all members that are told of an entry, by this agent or by the jobs that it
-     * hands out.
-     */
-    private Set<Integer> covered(List<RecordingHost.Sent> told) {
+    /** Returns the roster indexes that receive an entry, directly or through delegated jobs. */
+    private Set<Integer> covered(List<RecordingHost.Sent> sent) {
         Set<Integer> places = new TreeSet<>();
-        for (RecordingHost.Sent each : told) {
-            for (int tree = 0; tree < MEMBERS; tree++) {
-                if (member(tree).address().equals(each.to())) {
-                    places.add(tree);
+        for (RecordingHost.Sent each : sent) {
+            for (int index = 0; index < MEMBERS; index++) {
+                if (member(index).address().equals(each.to())) {
+                    places.add(index);
                 }
             }
-            Stage.spoken(each).forEach(message -> {
+            MulticastFixture.decoded(each).forEach(message -> {
                 Job share = ((SpreadMessage.Carry) message).job();
-                for (int tree = share.base(); tree < MEMBERS; tree += share.step()) {
-                    places.add(tree);
+                for (int index = share.base(); index < MEMBERS; index += share.step()) {
+                    places.add(index);
                 }
             });
         }
         return places;
     }
 
-    private Member member(int tree) {
-        return Objects.requireNonNull(stage.local.roster().at(tree));
+    private Member member(int index) {
+        return Objects.requireNonNull(stage.local.roster().at(index));
     }
 
-    private static List<RecordingHost.Sent> telling(Entry entry, List<RecordingHost.Sent> sent) {
+    private static List<RecordingHost.Sent> carrying(Entry entry, List<RecordingHost.Sent> sent) {
         return sent.stream()
                 .filter(each -> each.messages().stream()
                         .anyMatch(message -> message instanceof Message.Push push
@@ -127,23 +125,20 @@ class MulticastTest {
 
     private Set<Integer> places(int base) {
         Set<Integer> places = new TreeSet<>();
-        for (int tree = base; tree < MEMBERS; tree += NODES) {
-            if (group.numberOf(member(tree).id()) < 0) {
-                places.add(tree);
+        for (int index = base; index < MEMBERS; index += NODES) {
+            if (group.numberOf(member(index).id()) < 0) {
+                places.add(index);
             }
         }
         return places;
     }
 
-    /**
-     * Otherwise the entries of every interval would cost the room of a whole one, and a group that writes more would
-     * fall behind for good.
-     */
+    /** Otherwise each interval's entries would use a full interval's budget, and a backlog would never drain. */
     @Test
-    void whoCannotKeepUpHandsItsPartOfTheGroupToAFewMembers() {
+    void anOverloadedNodeDelegatesItsShareToAFewMembers() {
         Entry alone = stage.entry("alone", 0);
         hear(new Job(0, 1, NODES), alone);
-        List<RecordingHost.Sent> direct = telling(alone, run(1_000));
+        List<RecordingHost.Sent> direct = carrying(alone, run(1_000));
         assertEquals(places(1), covered(direct));
         assertEquals(places(1).size(), direct.size());
 
@@ -153,61 +148,60 @@ class MulticastTest {
         run(1);
         Entry late = stage.entry("late", 1_200);
         hear(new Job(0, 1, NODES), late);
-        List<RecordingHost.Sent> handed = telling(late, run(200));
+        List<RecordingHost.Sent> handed = carrying(late, run(200));
         assertTrue(handed.size() <= direct.size() / 2, handed.size() + " datagrams");
         assertTrue(covered(handed).containsAll(places(1)), covered(handed) + " of " + places(1));
     }
 
-    /** Every job is answered: in the interval in which it came, or in a later one if that was full. */
+    /** In the interval in which it arrived, or in a later one if that was full. */
     @Test
-    void everyJobIsAnswered() {
-        List<SpreadMessage> answers = new ArrayList<>();
+    void acknowledgesEveryJob() {
+        List<SpreadMessage> acks = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             hear(400 + i, new SpreadMessage.Carry(i, new Job(0, 99, 100), 0, 0), stage.entry("key", 0));
         }
         for (int interval = 0; interval < 6; interval++) {
-            run(200).forEach(sent -> Stage.spoken(sent)
-                    .filter(SpreadMessage.Carried.class::isInstance)
-                    .forEach(answers::add));
+            run(200).forEach(sent -> MulticastFixture.decoded(sent)
+                    .filter(SpreadMessage.CarryAck.class::isInstance)
+                    .forEach(acks::add));
         }
-        assertEquals(100, answers.stream().distinct().count());
+        assertEquals(100, acks.stream().distinct().count());
     }
 
     @Test
-    void entriesBringTheirCreationContextsAlongTheTreeAndNoneIsOfferedForWantOfRoom() {
+    void pushesEveryEntryWithItsTraceContext() {
         CreationContext context = new CreationContext(1, 2, 3, CreationContext.SAMPLED, 5);
         for (int i = 0; i < 60; i++) {
             Entry entry = stage.hold(stage.entry("key-" + i, i));
             stage.local.rememberContext(entry, context);
             multicast.spread(entry);
         }
-        List<Message> said =
+        List<Message> messages =
                 run(2_000).stream().flatMap(sent -> sent.messages().stream()).toList();
-        List<Message.Push> pushed = said.stream()
+        List<Message.Push> pushed = messages.stream()
                 .filter(Message.Push.class::isInstance)
                 .map(Message.Push.class::cast)
                 .toList();
         assertEquals(
                 60, pushed.stream().map(push -> push.entry().key()).distinct().count());
         pushed.forEach(push -> assertEquals(context, push.context()));
-        assertTrue(said.stream().noneMatch(Message.Offer.class::isInstance));
+        assertTrue(messages.stream().noneMatch(Message.Offer.class::isInstance));
     }
 
     /** The job goes to the same agent twice, and then to others. */
     @Test
-    void whatIsNotAnsweredIsSentAgainLaterAndLaterFourTimesInAll() {
+    void sendsAnUnacknowledgedJobFourTimesWithBackoff() {
         assertSentAgain(group.nodes(), NODES - 1, 200, 400, 800);
     }
 
-    /** Other groups of the unit wait for it as well, and an agent that does not answer may be dead. */
+    /** Other groups depend on such a job, and a silent recipient may be dead. */
     @Test
-    void theWidestJobsComeToOthersSooner() {
+    void highLevelJobsFailOverSooner() {
         assertSentAgain(unit.nodes(), unit.nodes().size(), 200, 200, 400);
     }
 
     /**
-     * Asserts that so many jobs are sent at the beginning and after each of these pauses in milliseconds, and none at
-     * any other time.
+     * Asserts that {@code jobs} jobs are sent at first and after each pause (in milliseconds), and at no other time.
      */
     private void assertSentAgain(List<Contact> nodes, int jobs, int... pauses) {
         multicast.spread(stage.hold(stage.entry("key", 0)));
@@ -237,22 +231,22 @@ class MulticastTest {
         return numbers;
     }
 
-    /** An agent with much to do answers late, and must not get more to do for it. */
+    /** A busy agent acknowledges late, and must not receive more work as a result. */
     @Test
-    void aLateAnswerCountsForEveryAttempt() {
+    void aLateAckStopsRetransmission() {
         multicast.spread(stage.hold(stage.entry("key", 0)));
         List<RecordingHost.Sent> first = run(1);
         run(250);
-        first.forEach(sent -> numbers(sent).forEach(number -> multicast.answered(new SpreadMessage.Carried(number))));
+        first.forEach(sent -> numbers(sent).forEach(number -> multicast.onAck(new SpreadMessage.CarryAck(number))));
         assertEquals(0, run(10_000).size());
     }
 
-    /** Otherwise a late answer to one job would end another. */
+    /** Otherwise a late acknowledgement of one job would complete another. */
     @Test
-    void noTwoJobsHaveOneNumberThoughNothingWasOpenBetweenThem() {
+    void jobNumbersAreNotReusedAfterAnIdlePeriod() {
         multicast.spread(stage.hold(stage.entry("first", 0)));
         List<Integer> first = numbersOf(run(1));
-        first.forEach(number -> multicast.answered(new SpreadMessage.Carried(number)));
+        first.forEach(number -> multicast.onAck(new SpreadMessage.CarryAck(number)));
         run(10_000);
         multicast.spread(stage.hold(stage.entry("second", 10_000)));
         List<Integer> second = numbersOf(run(1));

@@ -15,7 +15,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** A multicast covers every group with as many copies as it says, each for another node. */
+/** Every group receives its stated number of copies, each at a different node. */
 class PositionsProperties {
     private static final int NODES = 16;
 
@@ -45,9 +45,9 @@ class PositionsProperties {
     private static Positions positions(int groups, int level, int millis) {
         List<Descriptor> all = new ArrayList<>();
         for (int i = 0; i < groups; i++) {
-            all.add(Stage.group(i + 1, level - 1, i * NODES, NODES));
+            all.add(MulticastFixture.group(i + 1, level - 1, i * NODES, NODES));
         }
-        Stage stage = new Stage(0, 2);
+        MulticastFixture stage = new MulticastFixture(0, 2);
         return new Positions(Directory.of(1, level, all), stage.settings, stage.entry("key", millis));
     }
 }

@@ -1,4 +1,4 @@
-/** Of updates along the tree. */
+/** Tests of the multicast. */
 @NullMarked
 package io.murmur.hierarchical.spread;
 

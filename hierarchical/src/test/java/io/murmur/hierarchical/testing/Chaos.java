@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A row of faults, drawn from the group's seed: partitions, loss, crashes, restarts with and without a disk, full and
- * slow disks, dead relays, and members that leave. Above all, members come and go while all that happens, and only some
- * of the others see it.
+ * Injects random faults, derived from the group's seed: partitions, loss, crashes, restarts with and without a disk,
+ * full and slow disks, dead relays and departures. Membership changes throughout, and only some members observe each
+ * change.
  */
 public final class Chaos {
     private static final int SIZE_MIN = 3;
     private static final int SIZE_SPAN = 6;
-    private static final int STRANGERS_SPAN = 4;
+    private static final int OUTSIDERS_SPAN = 4;
     private static final long PAUSE_NANOS_MIN = 50 * Links.MILLI;
     private static final long PAUSE_NANOS_SPAN = 1_400 * Links.MILLI;
 
@@ -28,8 +28,8 @@ public final class Chaos {
     }
 
     /**
-     * A group of 3..8 members and up to three strangers, whose clocks drift by up to a tenth either way. Every second
-     * group uses relays, as a large one would.
+     * Returns a group of 3..8 members and up to three non-members, with up to 10 % clock drift. Every other group uses
+     * relays, as a large one would.
      */
     public static Group group(long seed) {
         SeededRandom traits = new SeededRandom(seed ^ 0x5EEDL);
@@ -38,7 +38,7 @@ public final class Chaos {
         Group group = new Group(
                 seed,
                 size,
-                traits.nextInt(STRANGERS_SPAN),
+                traits.nextInt(OUTSIDERS_SPAN),
                 Group.Traits.of(
                         id -> new SeededRandom(salt + id).nextInt(3) * 10,
                         id -> new double[] {0.9, 1.1, 1}[new SeededRandom(salt * 31L + id).nextInt(3)]),
@@ -63,56 +63,56 @@ public final class Chaos {
                 direct.collectNanos());
     }
 
-    /** Runs the group through so many faults. */
-    public static void strike(Group group, int faults) {
+    /** Runs the group through a number of faults. */
+    public static void inject(Group group, int faults) {
         Chaos chaos = new Chaos(group);
         for (int i = 0; i < faults; i++) {
             group.runFor(PAUSE_NANOS_MIN + (long) (chaos.random.nextDouble() * PAUSE_NANOS_SPAN));
-            chaos.strike();
+            chaos.inject();
         }
     }
 
-    private void strike() {
+    private void inject() {
         switch (random.nextInt(16)) {
             case 0 -> part();
             case 1 -> cutOneWay();
-            case 2 -> group.links().mend();
+            case 2 -> group.links().heal();
             case 3 -> disturb();
-            case 4 -> someone().crash();
-            case 5 -> someone().restart();
+            case 4 -> randomNode().crash();
+            case 5 -> randomNode().restart();
             case 6 -> restartAll();
-            case 7 -> someone().members(some());
-            case 8 -> tellAll(some());
-            case 9 -> tellAll(Group.ids(group.nodes().size()));
-            case 10 -> changeWhileTheyPart();
+            case 7 -> randomNode().members(some());
+            case 8 -> setMembers(some());
+            case 9 -> setMembers(Group.ids(group.nodes().size()));
+            case 10 -> disruptReconfiguration();
             case 11 -> killRelays();
-            case 12, 13 -> someone().disk(List.of(Node.Disk.values()).get(random.nextInt(3)));
-            default -> beatDown();
+            case 12, 13 -> randomNode().disk(List.of(Node.Disk.values()).get(random.nextInt(3)));
+            default -> disruptLeader();
         }
     }
 
-    private void tellAll(Ids seen) {
+    private void setMembers(Ids seen) {
         group.nodes().forEach(node -> node.members(seen));
     }
 
-    /** The leader is cut off or dies in the middle of a change of several steps. */
-    private void changeWhileTheyPart() {
-        tellAll(some());
+    /** Partitions the group or disrupts the leader during a multi-step reconfiguration. */
+    private void disruptReconfiguration() {
+        setMembers(some());
         group.runFor((long) (random.nextDouble() * 4 * group.settings.heartbeatNanos()));
         if (random.nextInt(2) == 0) {
             part();
         } else {
-            beatDown();
+            disruptLeader();
         }
-        tellAll(some());
+        setMembers(some());
     }
 
     private void killRelays() {
-        group.nodes().stream().filter(node -> node.passed() > 0).forEach(Node::crash);
-        group.countAnew();
+        group.nodes().stream().filter(node -> node.relayed() > 0).forEach(Node::crash);
+        group.resetCounters();
     }
 
-    private Node someone() {
+    private Node randomNode() {
         return group.nodes().get(random.nextInt(group.nodes().size()));
     }
 
@@ -120,12 +120,12 @@ public final class Chaos {
         Set<Long> side = new HashSet<>();
         Set<Long> other = new HashSet<>();
         group.nodes().forEach(node -> (random.nextInt(2) == 0 ? side : other).add(node.id));
-        group.links().part(side, other);
+        group.links().partition(side, other);
     }
 
     private void cutOneWay() {
         for (int i = 0; i < group.nodes().size(); i++) {
-            group.links().cut(someone().id, someone().id);
+            group.links().cut(randomNode().id, randomNode().id);
         }
     }
 
@@ -135,16 +135,16 @@ public final class Chaos {
         group.links().latencyNanosMax = new long[] {2, 2, 150, 900}[random.nextInt(4)] * Links.MILLI;
     }
 
-    /** All members come back. Now and then one of them has lost its disk. */
+    /** Restarts all crashed members, and occasionally one member without its disk. */
     private void restartAll() {
         group.nodes().stream().filter(node -> !node.up()).forEach(Node::restart);
         if (random.nextInt(6) == 0) {
-            someone().restartWithoutDisk();
+            randomNode().restartWithoutDisk();
         }
     }
 
-    /** Each leader in turn crashes, is cut off, leaves, or is told of other members. */
-    private void beatDown() {
+    /** Crashes the leader, makes it leave, changes its membership view or isolates it. */
+    private void disruptLeader() {
         group.leader().ifPresent(leader -> {
             switch (random.nextInt(4)) {
                 case 0 -> leader.crash();
@@ -162,14 +162,14 @@ public final class Chaos {
                 .toArray());
     }
 
-    /** Returns whether members lost what they kept, so that too few may vote. */
+    /** Returns whether any member lost its hard state, which may leave too few voters. */
     public static boolean lostDisks(Group group) {
         return group.nodes().stream().anyMatch(Node::abstains);
     }
 
-    /** Ends all faults: links are whole, and all members run and see each other. */
+    /** Clears all faults: heals the links, restarts all members and gives them the full membership. */
     public static void end(Group group) {
-        group.links().mend();
+        group.links().heal();
         group.links().loss = 0;
         group.links().duplicates = 0;
         group.links().latencyNanosMax = 2 * Links.MILLI;

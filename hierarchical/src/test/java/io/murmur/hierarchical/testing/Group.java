@@ -13,7 +13,7 @@ import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
-/** Members of one group on a network, in virtual time. */
+/** The members of one group on a simulated network, in virtual time. */
 public final class Group {
     public static final long ID = 77;
     public static final long SECOND = 1_000_000_000L;
@@ -25,15 +25,15 @@ public final class Group {
 
     private final Links links;
     private final List<Node> nodes = new ArrayList<>();
-    private final PriorityQueue<Happening> agenda = new PriorityQueue<>();
+    private final PriorityQueue<Task> tasks = new PriorityQueue<>();
     private long nowNanos;
-    private long happenings;
+    private long scheduled;
     private long datagrams;
     private int busiest;
 
-    private record Happening(long atNanos, long order, Runnable what) implements Comparable<Happening> {
+    private record Task(long atNanos, long order, Runnable what) implements Comparable<Task> {
         @Override
-        public int compareTo(Happening other) {
+        public int compareTo(Task other) {
             return atNanos != other.atNanos ? Long.compare(atNanos, other.atNanos) : Long.compare(order, other.order);
         }
     }
@@ -42,20 +42,20 @@ public final class Group {
     public interface Traits {
         int priority(long id);
 
-        /** Returns the rate of a member's clock, 1 for true time. */
+        /** Returns the rate of a member's clock, 1 for real time. */
         double rate(long id);
 
-        /** Returns the first candidate as a member was told it, or nobody. */
+        /** Returns the initial candidate that a member was given, or {@link HardState#NOBODY}. */
         default long first(long id) {
             return HardState.NOBODY;
         }
 
-        /** Equal members with true clocks. */
+        /** Equal priorities and accurate clocks. */
         static Traits even() {
             return of(id -> 50, id -> 1);
         }
 
-        /** Equal members with true clocks, each of which was told a first candidate. */
+        /** Equal priorities and accurate clocks, with an initial candidate for each member. */
         static Traits ledBy(java.util.function.LongUnaryOperator first) {
             return new Traits() {
                 @Override
@@ -95,18 +95,18 @@ public final class Group {
         this(seed, size, 0, traits);
     }
 
-    /** Founds a group, and starts some agents that are no members yet. */
-    public Group(long seed, int size, int strangers, Traits traits) {
-        this(seed, size, strangers, traits, ElectionSettings.lan());
+    /** Founds a group, and starts some agents that are not members yet. */
+    public Group(long seed, int size, int outsiders, Traits traits) {
+        this(seed, size, outsiders, traits, ElectionSettings.lan());
     }
 
-    /** Founds a group with other settings, and starts some agents that are no members yet. */
-    public Group(long seed, int size, int strangers, Traits traits, ElectionSettings settings) {
+    /** Founds a group with custom settings, and starts some agents that are not members yet. */
+    public Group(long seed, int size, int outsiders, Traits traits, ElectionSettings settings) {
         this.seed = seed;
         this.random = new SeededRandom(seed);
         this.settings = settings;
         this.links = new Links(new SeededRandom(random.nextLong()));
-        for (long id = 1; id <= size + strangers; id++) {
+        for (long id = 1; id <= size + outsiders; id++) {
             HardState kept = HardState.fresh(
                     id <= size ? Configuration.founding(ids(size), traits.first(id)) : Configuration.NONE);
             nodes.add(new Node(this, id, traits.priority(id), traits.rate(id), kept));
@@ -140,15 +140,15 @@ public final class Group {
         return datagrams;
     }
 
-    /** Returns the most datagrams that any member has sent within {@link Traffic#WINDOW_NANOS}. */
+    /** Returns the peak number of datagrams that any member sent within {@link Traffic#WINDOW_NANOS}. */
     public int busiest() {
         return busiest;
     }
 
-    /** Counts {@link #busiest} and {@link Node#passed} anew. */
-    public void countAnew() {
+    /** Resets {@link #busiest} and {@link Node#relayed}. */
+    public void resetCounters() {
         busiest = 0;
-        nodes.forEach(node -> node.passed = 0);
+        nodes.forEach(node -> node.relayed = 0);
     }
 
     public List<Node> nodes() {
@@ -159,15 +159,12 @@ public final class Group {
         return nodes.get((int) id - 1);
     }
 
-    /** Returns the member that may act now, if there is one. */
+    /** Returns the lease holder, if there is one. */
     public Optional<Node> leader() {
         return nodes.stream().filter(Node::acts).findFirst();
     }
 
-    /**
-     * Returns whether some member acts, and all running members of its configuration know it as the leader of their
-     * term.
-     */
+    /** Returns whether there is a lease holder, and all running members of its configuration follow it in its term. */
     public boolean agrees() {
         return leader().filter(this::isKnownToAll).isPresent();
     }
@@ -187,25 +184,25 @@ public final class Group {
         }
     }
 
-    /** Does something after a time. */
+    /** Schedules a task. */
     public void after(long delayNanos, Runnable what) {
-        agenda.add(new Happening(nowNanos + delayNanos, happenings++, what));
+        tasks.add(new Task(nowNanos + delayNanos, scheduled++, what));
     }
 
     public void runFor(long nanos) {
         runUntil(() -> false, nanos);
     }
 
-    /** Runs until a condition holds, at most for a time. Returns whether it holds. */
+    /** Runs until a condition holds or the time is up. Returns whether it holds. */
     public boolean runUntil(BooleanSupplier holds, long nanosMax) {
         long endNanos = nowNanos + nanosMax;
         while (!holds.getAsBoolean()) {
-            Happening next = agenda.peek();
+            Task next = tasks.peek();
             if (next == null || next.atNanos > endNanos) {
                 nowNanos = endNanos;
                 return holds.getAsBoolean();
             }
-            agenda.remove();
+            tasks.remove();
             nowNanos = next.atNanos;
             next.what.run();
         }

@@ -15,13 +15,13 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * Checks the invariants of elections at every step, with what all members know together. A breach ends the run.
- *
+ * Checks the election's invariants after every step, with global knowledge. A violation fails the run.
  * <ul>
- *   <li>There is one leader in a term.
- *   <li>One member acts at a moment, whatever configuration it has, and only while a quorum really heard it.
- *   <li>A member votes once in a term, and its vote is stored before it leaves.
- *   <li>There is one configuration under a stamp, and the next one comes only when a quorum held it.
+ * <li>A term has at most one leader.
+ * <li>At most one member acts at a time, in any configuration, and only while a quorum has really received its
+ *     heartbeat.
+ * <li>A member votes once per term, and persists the vote before sending it.
+ * <li>A stamp identifies one configuration, and the next follows only after a quorum has persisted it.
  * </ul>
  */
 public final class LeaderChecker {
@@ -42,12 +42,12 @@ public final class LeaderChecker {
         this.net = net;
     }
 
-    /** Returns how often a member began to act, so that a run in which nothing happened is not taken for a good one. */
+    /** Returns the number of leases acquired, so that tests can detect a vacuous run. */
     public long leases() {
         return begun;
     }
 
-    /** Returns how often a leader changed its configuration. */
+    /** Returns the number of reconfigurations. */
     public long steps() {
         return steps;
     }
@@ -61,26 +61,26 @@ public final class LeaderChecker {
         }
     }
 
-    /** Takes note that a node got a message or a timer. */
+    /** Checks the invariants after a node has handled an input. */
     void stepped(Node node) {
         if (node.acts()) {
             Configuration configuration = node.election().configuration();
             boolean leased = leases.cover(node, net.settings.actingNanos(), configuration);
-            require(leased, node.id + " acts, and no majority heard it");
+            require(leased, node.id + " acts without a quorum's leases");
             for (Node other : net.nodes()) {
                 require(other == node || !other.acts(), node.id + " acts while " + other.id + " does");
             }
         }
     }
 
-    /** Takes note that a node got a heartbeat, whatever it made of it. */
+    /** Records that a node received a heartbeat. */
     void heard(Node node, ElectionMessage.Heartbeat heartbeat) {
         if (node.election().term() == heartbeat.term() && node.election().leader() == heartbeat.origin()) {
             leases.heard(node.id, heartbeat);
         }
     }
 
-    /** Takes note that a node starts again with what its disk holds, whether it was told so or not. */
+    /** Records the state that a node restarts with, including writes that were never confirmed. */
     void recalls(Node node, HardState kept) {
         votes.put(new Ballot(node.id, kept.term()), kept.vote());
         holdings.add(new Holding(node.id, kept.configuration().stamp()));
@@ -104,12 +104,12 @@ public final class LeaderChecker {
             steps++;
             int holding = count(before.members(), before.stamp());
             require(holding >= before.quorum(), "only " + holding + " held " + before + " before " + next);
-            require(meet(before.electorate(), next.electorate()), "a step from " + before + " to " + next);
+            require(intersect(before.electorate(), next.electorate()), "a step from " + before + " to " + next);
         }
     }
 
-    /** Returns whether every quorum of the one shares a member with every quorum of the other. */
-    private static boolean meet(Electorate a, Electorate b) {
+    /** Returns whether every quorum of one electorate intersects every quorum of the other. */
+    private static boolean intersect(Electorate a, Electorate b) {
         long all = LongStream.concat(
                         Arrays.stream(a.members().toArray()),
                         Arrays.stream(b.members().toArray()))
@@ -128,14 +128,14 @@ public final class LeaderChecker {
 
     void sends(Node node, ElectionMessage message, long to) {
         switch (message) {
-            case ElectionMessage.VoteAnswer answer -> {
-                Long kept = votes.get(new Ballot(node.id, answer.term()));
-                require(!answer.granted() || (kept != null && kept == to), "a vote left before it was kept");
+            case ElectionMessage.VoteAnswer response -> {
+                Long kept = votes.get(new Ballot(node.id, response.term()));
+                require(!response.granted() || (kept != null && kept == to), "a vote was sent before it was persisted");
             }
             case ElectionMessage.Heartbeat heartbeat -> leases.sent(node, heartbeat);
             case ElectionMessage.HeartbeatAcks acks -> vouched(acks);
             case ElectionMessage.PreVote _,
-                    ElectionMessage.PreVoteAnswer _,
+                    ElectionMessage.PreVoteResponse _,
                     ElectionMessage.Vote _,
                     ElectionMessage.HeartbeatAck _,
                     ElectionMessage.Transfer _,
@@ -143,20 +143,20 @@ public final class LeaderChecker {
         }
     }
 
-    /** Checks that a relay speaks only for members that heard the heartbeat. */
+    /** Checks that a relay acknowledges only for members that received the heartbeat. */
     private void vouched(ElectionMessage.HeartbeatAcks acks) {
         Electorate electorate = configurations.get(new Stamp(acks.term(), acks.number()));
-        require(electorate != null, "places in no configuration");
+        require(electorate != null, "acks for an unknown configuration");
         for (ElectionMessage.Ack ack : acks.acks()) {
             boolean heard = electorate != null
-                    && leases.hasHeard(electorate.members().at(ack.place()), acks.term(), acks.round());
-            require(heard, "a relay speaks for place " + ack.place() + " of " + electorate);
+                    && leases.hasHeard(electorate.members().at(ack.index()), acks.term(), acks.round());
+            require(heard, "a relay acknowledges for index " + ack.index() + " of " + electorate);
         }
     }
 
-    private void require(boolean holds, String breach) {
+    private void require(boolean holds, String violation) {
         if (!holds) {
-            throw new AssertionError("seed " + net.seed + ", after " + net.nowNanos() + " ns: " + breach);
+            throw new AssertionError("seed " + net.seed + ", after " + net.nowNanos() + " ns: " + violation);
         }
     }
 }

@@ -8,13 +8,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Which heartbeats really reached which members, whatever was said of them. */
+/** The ground truth of which heartbeats reached which members. */
 final class Leases {
     private final Map<Beat, Long> sentNanos = new HashMap<>();
     private final Map<Hearer, Long> heardNanos = new HashMap<>();
     private final Set<Hearing> hearings = new HashSet<>();
 
-    /** The last configuration of each leader before its present one. Its leases count until they end. */
+    /** Each leader's current and previous configuration. Leases from the previous one count until they expire. */
     private final Map<Long, Configuration> present = new HashMap<>();
 
     private final Map<Long, Configuration> previous = new HashMap<>();
@@ -25,10 +25,7 @@ final class Leases {
 
     private record Hearing(long member, Beat beat) {}
 
-    /**
-     * Takes note that a leader sends a heartbeat, or that a relay passes it on. The first time counts, by the leader's
-     * clock.
-     */
+    /** Records when a leader first sent a heartbeat, on its own clock. */
     void sent(Node node, ElectionMessage.Heartbeat heartbeat) {
         if (heartbeat.origin() == node.id) {
             sentNanos.putIfAbsent(new Beat(heartbeat.term(), heartbeat.round()), node.clockNanos());
@@ -46,8 +43,8 @@ final class Leases {
     }
 
     /**
-     * Returns whether a quorum of the leader's configuration, or of the one before, heard a heartbeat of the last so
-     * many nanoseconds.
+     * Returns whether a quorum of the leader's current or previous configuration received a heartbeat sent in the last
+     * {@code nanos}.
      */
     boolean cover(Node leader, long nanos, Configuration configuration) {
         Configuration known = present.put(leader.id, configuration);

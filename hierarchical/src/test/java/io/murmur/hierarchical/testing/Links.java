@@ -4,19 +4,16 @@ import io.murmur.protocol.host.SeededRandom;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * What the network does to datagrams. It loses, doubles and delays them, and links may be cut in one or both
- * directions.
- */
+/** The simulated network. It drops, duplicates and delays datagrams, and links can be cut in either direction. */
 public final class Links {
     public static final long MILLI = 1_000_000L;
 
-    /** Shares of datagrams, 0..1. */
+    /** Probabilities, 0..1. */
     public double loss;
 
     public double duplicates;
 
-    /** A datagram takes between the least and the most, so that later ones overtake earlier ones. */
+    /** Latency is uniform between the minimum and the maximum, so datagrams are reordered. */
     public long latencyNanosMin = MILLI / 5;
 
     public long latencyNanosMax = 2 * MILLI;
@@ -34,16 +31,16 @@ public final class Links {
         cut.add(new Link(from, to));
     }
 
-    /** Cuts both directions between the members of either side. */
-    public void part(Set<Long> side, Set<Long> other) {
+    /** Partitions the two sides from each other. */
+    public void partition(Set<Long> side, Set<Long> other) {
         side.forEach(a -> other.forEach(b -> {
             cut(a, b);
             cut(b, a);
         }));
     }
 
-    /** Mends all links; loss and latency stay. */
-    public void mend() {
+    /** Restores all links. Loss and latency are unchanged. */
+    public void heal() {
         cut.clear();
     }
 

@@ -5,21 +5,21 @@ import io.murmur.hierarchical.election.Election;
 import io.murmur.hierarchical.election.ElectionEvent;
 import io.murmur.hierarchical.election.ElectionHost;
 import io.murmur.hierarchical.election.HardState;
+import io.murmur.hierarchical.wire.DecodeResult;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.ElectionReader;
 import io.murmur.hierarchical.wire.ElectionWriter;
 import io.murmur.hierarchical.wire.Ids;
-import io.murmur.hierarchical.wire.Reading;
 import io.murmur.protocol.host.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The host of one member: its clock, which drifts, its disk, and the election that runs while it is up. */
+/** The simulated host of one member: a drifting clock, a disk, and the election. */
 public final class Node implements ElectionHost {
     public final long id;
 
-    /** What happened here since the list was last cleared. */
+    /** The events since the list was last cleared. */
     public final List<ElectionEvent> events = new ArrayList<>();
 
     final Traffic traffic = new Traffic();
@@ -34,12 +34,12 @@ public final class Node implements ElectionHost {
     private HardState confirmed;
 
     private Election election;
-    int passed;
+    int relayed;
     private boolean up = true;
-    /** What happens to the member once its machine goes on; null while that runs. */
+    /** The inputs deferred while the machine is paused; null while it runs. */
     private @Nullable List<Runnable> missed;
 
-    private boolean deaf;
+    private boolean offline;
     private long jumpedNanos;
     private int life;
 
@@ -58,7 +58,7 @@ public final class Node implements ElectionHost {
         SOUND,
         /** The disk stores nothing. */
         FULL,
-        /** The disk stores what it is given, but confirms it too late. */
+        /** The disk stores writes, but confirms them too late. */
         SLOW
     }
 
@@ -75,38 +75,38 @@ public final class Node implements ElectionHost {
         election.members(clockNanos(), view);
     }
 
-    /** Returns this member's own time. It began elsewhere, and runs at another rate than true time. */
+    /** Returns this member's clock, which has its own origin and rate. */
     public long clockNanos() {
         return id * 1_000_000_007L + (long) (net.nowNanos() * rate) + jumpedNanos;
     }
 
     /**
-     * Stops the machine for a time, which its clock counts.
+     * Pauses the machine. Its clock keeps running.
      *
-     * @param asleep whether the network is off meanwhile, so that datagrams to it are lost
+     * @param asleep whether its network is down meanwhile, so that incoming datagrams are lost
      */
-    public void standStill(long nanos, boolean asleep) {
+    public void pause(long nanos, boolean asleep) {
         if (missed != null) {
             return;
         }
         List<Runnable> waiting = new ArrayList<>();
         missed = waiting;
-        deaf = asleep;
+        offline = asleep;
         net.after(nanos, () -> {
             missed = null;
-            deaf = false;
-            net.checker.stepped(this); // an application asks at once whether it acts
+            offline = false;
+            net.checker.stepped(this); // an application may check leadership immediately
             waiting.forEach(Runnable::run);
         });
     }
 
-    /** Moves the clock forward at once. An agent does so after a sleep that the system did not tell it of. */
+    /** Steps the clock forward, as an agent does after an unreported suspend. */
     public void jump(long nanos) {
         jumpedNanos += nanos;
         net.checker.stepped(this);
     }
 
-    /** Does something as soon as the machine runs. */
+    /** Runs a task now, or when the machine resumes. */
     private void whenAwake(Runnable what) {
         if (missed == null) {
             what.run();
@@ -127,9 +127,9 @@ public final class Node implements ElectionHost {
         return up && election.acts(clockNanos());
     }
 
-    /** Returns how many heartbeats the member relayed since the group was last asked to count anew. */
-    public int passed() {
-        return passed;
+    /** Returns how many heartbeats the member has relayed since the counters were reset. */
+    public int relayed() {
+        return relayed;
     }
 
     boolean abstains() {
@@ -141,7 +141,7 @@ public final class Node implements ElectionHost {
         life++;
     }
 
-    /** Starts again with what the disk holds. */
+    /** Restarts from the state on disk. */
     public void restart() {
         life++;
         up = true;
@@ -151,7 +151,7 @@ public final class Node implements ElectionHost {
         start();
     }
 
-    /** Starts again after the disk was lost, and knows that it was. */
+    /** Restarts with the hard state marked as lost. */
     public void restartWithoutDisk() {
         kept = HardState.lost(Configuration.NONE);
         restart();
@@ -170,7 +170,7 @@ public final class Node implements ElectionHost {
     }
 
     void receive(long from, byte[] bytes) {
-        if (!deaf) {
+        if (!offline) {
             whenAwake(() -> hear(from, bytes));
         }
     }
@@ -178,14 +178,14 @@ public final class Node implements ElectionHost {
     private void hear(long from, byte[] bytes) {
         if (up) {
             switch (ElectionReader.read(bytes, 0, bytes.length)) {
-                case Reading.Read read -> take(from, read.message());
-                case Reading.Rejected rejected -> throw new AssertionError("rejected its own codec: " + rejected);
+                case DecodeResult.Read read -> deliver(from, read.message());
+                case DecodeResult.Rejected rejected -> throw new AssertionError("rejected its own codec: " + rejected);
             }
             net.checker.stepped(this);
         }
     }
 
-    private void take(long from, ElectionMessage message) {
+    private void deliver(long from, ElectionMessage message) {
         election.receive(clockNanos(), from, message);
         if (message instanceof ElectionMessage.Heartbeat heartbeat) {
             net.checker.heard(this, heartbeat);
@@ -195,7 +195,7 @@ public final class Node implements ElectionHost {
     @Override
     public boolean send(long to, ElectionMessage message) {
         if (message instanceof ElectionMessage.Heartbeat heartbeat && heartbeat.origin() != id) {
-            passed++;
+            relayed++;
         }
         net.checker.sends(this, message, to);
         net.carry(id, to, ElectionWriter.write(message));
@@ -216,30 +216,30 @@ public final class Node implements ElectionHost {
     }
 
     @Override
-    public boolean keep(long term, long vote) {
-        boolean told = write(new HardState(term, vote, kept.configuration(), kept.abstains()));
-        if (told) {
+    public boolean persist(long term, long vote) {
+        boolean durable = write(new HardState(term, vote, kept.configuration(), kept.abstains()));
+        if (durable) {
             net.checker.keeps(this, confirmed, term, vote);
             confirmed = new HardState(term, vote, confirmed.configuration(), kept.abstains());
         }
-        return told;
+        return durable;
     }
 
     @Override
-    public boolean keep(Configuration configuration) {
-        boolean told = write(new HardState(kept.term(), kept.vote(), configuration, kept.abstains()));
-        if (told) {
+    public boolean persist(Configuration configuration) {
+        boolean durable = write(new HardState(kept.term(), kept.vote(), configuration, kept.abstains()));
+        if (durable) {
             net.checker.keeps(this, confirmed.configuration(), configuration);
             confirmed = new HardState(confirmed.term(), confirmed.vote(), configuration, kept.abstains());
         }
-        return told;
+        return durable;
     }
 
-    /** Returns whether the disk confirms in time that it holds a state. */
+    /** Returns whether the disk confirms the write in time. */
     private boolean write(HardState next) {
-        boolean told = disk == Disk.SOUND || (disk == Disk.SLOW && kept.equals(next));
+        boolean durable = disk == Disk.SOUND || (disk == Disk.SLOW && kept.equals(next));
         kept = disk == Disk.FULL ? kept : next;
-        return told;
+        return durable;
     }
 
     @Override

@@ -35,25 +35,25 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** Agent 0 somewhere in a tree. The test plays all other agents. */
+/** Agent 0 at a chosen position in a tree. The test plays all other agents. */
 public final class Scene {
     public static final long GROUP = 1_007;
     public static final long UNIT = 2_001;
-    /** The other agents: the leader of the agent's group, and leaders of other groups of its unit. */
+    /** The leader of the agent's group, and the leaders of the other groups in its unit. */
     public static final int LEADER = 1;
 
-    public static final int COUSIN = 20;
-    public static final int AUNT = 30;
+    public static final int UNIT_LEADER = 20;
+    public static final int UNIT_MEMBER = 30;
     /** An agent that agent 0 does not know. */
-    public static final int STRANGER = 99;
+    public static final int OUTSIDER = 99;
 
     private static final long SECOND = 1_000_000_000L;
 
     public final Rig rig;
     private final Hierarchy[] hierarchy = new Hierarchy[1];
 
-    /** What is to be seen of the tree and of the group from the agent. */
-    private record Sight(TreeView view, Roster roster) {}
+    /** The agent's observable state. */
+    private record Snapshot(TreeView view, Roster roster) {}
 
     private Scene(int members, KnownTree tree, List<Address> seeds) {
         this(members, tree, SeedList.of(seeds));
@@ -68,33 +68,33 @@ public final class Scene {
                 seeds);
     }
 
-    /** One of four members of a group. It follows the group's leader. The group is part of a unit of three. */
+    /** A follower in a group of four, within a unit of three groups. */
     public static Scene follower() {
         List<Descriptor> groups =
-                List.of(group(GROUP, 0, LEADER, 0), group(GROUP + 1, 0, COUSIN), group(GROUP + 2, 0, AUNT));
+                List.of(group(GROUP, 0, LEADER, 0), group(GROUP + 1, 0, UNIT_LEADER), group(GROUP + 2, 0, UNIT_MEMBER));
         KnownTree tree = new KnownTree(
-                List.of(groups.getFirst(), group(UNIT, 1, COUSIN, LEADER)), List.of(Directory.of(UNIT, 1, groups)));
+                List.of(groups.getFirst(), group(UNIT, 1, UNIT_LEADER, LEADER)),
+                List.of(Directory.of(UNIT, 1, groups)));
         Scene scene = new Scene(4, tree, List.of());
         scene.heartbeat(GROUP, LEADER, 0, 1, 2, 3);
         assertEquals(id(LEADER), scene.view().memberships().getFirst().leader());
         return scene;
     }
 
-    /** The leader and only member of a group. The group is part of a unit of three, which {@link #COUSIN} leads. */
+    /** The leader and only member of a group, within a unit of three that {@link #UNIT_LEADER} leads. */
     public static Scene leader() {
-        List<Descriptor> groups = List.of(group(GROUP, 0, 0), group(GROUP + 1, 0, COUSIN), group(GROUP + 2, 0, AUNT));
+        List<Descriptor> groups =
+                List.of(group(GROUP, 0, 0), group(GROUP + 1, 0, UNIT_LEADER), group(GROUP + 2, 0, UNIT_MEMBER));
         KnownTree tree = new KnownTree(
-                List.of(groups.getFirst(), group(UNIT, 1, 0, COUSIN)), List.of(Directory.of(UNIT, 1, groups)));
+                List.of(groups.getFirst(), group(UNIT, 1, 0, UNIT_LEADER)), List.of(Directory.of(UNIT, 1, groups)));
         Scene scene = new Scene(1, tree, List.of());
         scene.rig.run(3 * SECOND);
-        scene.heartbeat(UNIT, COUSIN, 0, COUSIN, AUNT);
-        assertEquals(id(COUSIN), scene.view().memberships().get(1).leader());
+        scene.heartbeat(UNIT, UNIT_LEADER, 0, UNIT_LEADER, UNIT_MEMBER);
+        assertEquals(id(UNIT_LEADER), scene.view().memberships().get(1).leader());
         return scene;
     }
 
-    /**
-     * The leader and only member of a group that is a tree of its own. It knows one agent that may be in another tree.
-     */
+    /** The leader and only member of a separate tree, with one seed. */
     public static Scene top(int seed) {
         KnownTree tree = new KnownTree(List.of(group(GROUP, 0, 0)), List.of());
         Scene scene = new Scene(1, tree, List.of(Swarm.address(seed)));
@@ -103,7 +103,7 @@ public final class Scene {
         return scene;
     }
 
-    /** An agent that looks for a group, and knows one agent that may have one. */
+    /** An agent that is searching for a group, with one seed. */
     public static Scene seeker(int seed) {
         Scene scene = new Scene(1, KnownTree.NONE, List.of(Swarm.address(seed)));
         scene.rig.run(SECOND / 2);
@@ -115,9 +115,9 @@ public final class Scene {
         return new Scene(1, KnownTree.NONE, seeds);
     }
 
-    /** One of four members of a group without a leader. It knows a node of the unit above, and a seed. */
+    /** A member of a leaderless group of four. It knows a node of the parent unit, and a seed. */
     public static Scene orphan(int seed) {
-        KnownTree tree = new KnownTree(List.of(group(GROUP, 0, LEADER, 0), group(UNIT, 1, AUNT)), List.of());
+        KnownTree tree = new KnownTree(List.of(group(GROUP, 0, LEADER, 0), group(UNIT, 1, UNIT_MEMBER)), List.of());
         return new Scene(4, tree, List.of(Swarm.address(seed)));
     }
 
@@ -146,17 +146,17 @@ public final class Scene {
                 : 0;
     }
 
-    /** A leader sends a heartbeat that names the members of its group. */
+    /** Delivers a leader's heartbeat with this configuration. */
     public void heartbeat(long group, int from, int... members) {
         Ids ids = Ids.of(IntStream.of(members).mapToLong(Scene::id).toArray()).sorted();
-        hear(
+        receive(
                 from,
                 new ElectionMessage.Heartbeat(
                         group, 9, id(from), Slice.NONE, 1, SECOND, 1, Ids.NONE, Electorate.of(ids)));
     }
 
-    private void hear(int from, ElectionMessage message) {
-        hear(from, Bytes.of(ElectionWriter.write(message)));
+    private void receive(int from, ElectionMessage message) {
+        receive(from, Bytes.of(ElectionWriter.write(message)));
     }
 
     /** Returns the hard state of the agent's elections, by group. */
@@ -164,8 +164,8 @@ public final class Scene {
         return hierarchy[0].kept();
     }
 
-    /** Returns what the agent said about the tree to another agent. */
-    public List<TreeMessage> told(int index) {
+    /** Returns the tree messages that the agent sent to another. */
+    public List<TreeMessage> sentTo(int index) {
         return rig.saidTo(Swarm.address(index)).stream()
                 .filter(Message.Extension.class::isInstance)
                 .map(message -> TreeCodec.read(((Message.Extension) message).body()))
@@ -173,31 +173,31 @@ public final class Scene {
                 .toList();
     }
 
-    /** A message comes from an agent that claims to be in the agent's group. */
-    public void hear(int from, TreeMessage message) {
-        hear(from, TreeCodec.write(message));
+    /** Delivers a message from a sender that claims to be in the agent's group. */
+    public void receive(int from, TreeMessage message) {
+        receive(from, TreeCodec.write(message));
     }
 
-    private void hear(int from, Bytes body) {
+    private void receive(int from, Bytes body) {
         rig.hear(from, Datagram.from(id(from), new Message.Extension(body)).withGroup(group(0), Scope.GROUP));
     }
 
-    /** Asserts that a message, or the beginning of one, is refused for this reason, and that nothing else happens. */
-    public void refuses(TreeEvent.Reason reason, int from, Bytes body) {
-        Sight before = sight();
+    /** Asserts that a message is rejected for this reason, and has no other effect. */
+    public void assertRejects(TreeEvent.Reason reason, int from, Bytes body) {
+        Snapshot before = snapshot();
         rig.said();
         rig.events(TreeEvent.class);
-        hear(from, body);
+        receive(from, body);
         assertEquals(List.of(new TreeEvent.Refused(id(from), reason)), rig.events(TreeEvent.class));
-        assertEquals(before, sight());
+        assertEquals(before, snapshot());
         assertEquals(List.of(), rig.said());
     }
 
-    public void refuses(TreeEvent.Reason reason, int from, TreeMessage message) {
-        refuses(reason, from, TreeCodec.write(message));
+    public void assertRejects(TreeEvent.Reason reason, int from, TreeMessage message) {
+        assertRejects(reason, from, TreeCodec.write(message));
     }
 
-    private Sight sight() {
-        return new Sight(view(), rig.agent().roster());
+    private Snapshot snapshot() {
+        return new Snapshot(view(), rig.agent().roster());
     }
 }

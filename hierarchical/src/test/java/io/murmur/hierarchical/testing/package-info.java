@@ -1,7 +1,4 @@
-/**
- * A deterministic network in virtual time for the tests of this kernel, and an agent that the tests play all others
- * for.
- */
+/** Test fixtures: a deterministic network in virtual time, and single agents with scripted peers. */
 @NullMarked
 package io.murmur.hierarchical.testing;
 

@@ -18,9 +18,9 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
 class DescriptorProperties {
-    /** An agent that was told of a few nodes is told of all of them as soon as another one sees that it knows less. */
+    /** The fingerprints differ, so an agent with a brief descriptor is eventually sent the full one. */
     @Property
-    void theWholeReplacesTheBriefAndNeverTheOtherWayRound(
+    void theFullDescriptorSupersedesTheBriefOne(
             @ForAll @IntRange(max = Descriptor.NODES_MAX) int nodes, @ForAll @IntRange(min = 1) int number) {
         List<Contact> contacts = IntStream.rangeClosed(1, nodes)
                 .mapToObj(id -> new Contact(id, new Address(0, id, 1)))
@@ -36,7 +36,7 @@ class DescriptorProperties {
         }
     }
 
-    /** An agent believes descriptors whose fingerprints the leader lists. */
+    /** Agents accept any descriptor whose fingerprint the leader lists. */
     @Property
     void descriptorsWithOtherNodesHaveOtherFingerprints(
             @ForAll("nodes") List<Contact> nodes, @ForAll("nodes") List<Contact> others) {
@@ -49,7 +49,7 @@ class DescriptorProperties {
         }
     }
 
-    /** There are few of each, so that two lists often differ by little. */
+    /** Small domains, so that two lists often differ only slightly. */
     @Provide
     Arbitrary<List<Contact>> nodes() {
         Arbitrary<Address> addresses = Combinators.combine(

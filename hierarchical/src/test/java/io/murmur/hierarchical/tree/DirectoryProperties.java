@@ -13,7 +13,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.constraints.UniqueElements;
 
-/** A group of a unit is listed, or missing, or neither. Agents that know the same have the same digest. */
+/** A group is listed, missing or neither, and equal directories have equal digests. */
 class DirectoryProperties {
     private static final long UNIT = 1_000;
 
@@ -26,21 +26,21 @@ class DirectoryProperties {
     }
 
     @Property
-    void whatIsMissedIsNotListedUntilItIsBack(
+    void aMissingGroupIsUnlistedUntilItReturns(
             @ForAll @Size(min = 1, max = 20) @UniqueElements List<@IntRange(min = 1, max = 200) Integer> ids) {
         Directory all = listing(ids);
         long first = ids.getFirst();
         Directory lacking = all.missing(new MissingGroup(first, 7));
         assertNull(lacking.find(first));
         assertEquals(List.of(new MissingGroup(first, 7)), lacking.absent());
-        assertNotEquals(all.without(first).digest(), lacking.digest(), "that it is missed is told");
+        assertNotEquals(all.without(first).digest(), lacking.digest(), "the digest covers missing groups");
         assertEquals(all.digest(), lacking.with(group(first)).digest());
         assertEquals(List.of(), lacking.with(group(first)).absent());
         assertEquals(all.without(first).digest(), lacking.without(first).digest());
     }
 
     @Property
-    void otherChangesLeaveTheMissedMissing(
+    void otherChangesPreserveMissingGroups(
             @ForAll @Size(min = 3, max = 20) @UniqueElements List<@IntRange(min = 1, max = 200) Integer> ids) {
         MissingGroup missing = new MissingGroup(ids.getFirst(), 7);
         Directory lacking = listing(ids).missing(missing).with(group(500)).without(ids.get(1));
@@ -59,11 +59,11 @@ class DirectoryProperties {
             one = one.missing(new MissingGroup(id, id));
             absences.addFirst(new MissingGroup(id, id));
         }
-        assertEquals(one.digest(), Directory.empty(UNIT, 1).lacking(absences).digest());
+        assertEquals(one.digest(), Directory.empty(UNIT, 1).withAbsent(absences).digest());
     }
 
     @Property
-    void noMoreAreRememberedThanFitAMessage(@ForAll @IntRange(min = 1, max = 200) int count) {
+    void retainsOnlyAsManyMissingGroupsAsFitAMessage(@ForAll @IntRange(min = 1, max = 200) int count) {
         Directory directory = Directory.empty(UNIT, 1);
         for (int id = 1; id <= count; id++) {
             directory = directory.missing(new MissingGroup(id, id));
@@ -73,7 +73,7 @@ class DirectoryProperties {
     }
 
     @Property
-    void whoLedTheLatestOfThoseThatFellSilentIsRemembered(@ForAll @IntRange(min = 1, max = 20) int count) {
+    void retainsTheLeadersOfTheLatestMissingGroups(@ForAll @IntRange(min = 1, max = 20) int count) {
         Directory directory = Directory.empty(UNIT, 1);
         for (int id = 1; id <= count; id++) {
             Contact leader = new Contact(1_000 + id, new Address(0, id, 7_946));

@@ -9,7 +9,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** The shares of a job are exactly the job, in whatever way it is dealt out. */
+/** A job's shares partition it, for any fan-out. */
 class JobProperties {
     @Property
     void coversEveryPositionOfItsOwnExactlyOnce(
@@ -25,7 +25,7 @@ class JobProperties {
         assertEquals(meant, covered.stream().sorted().toList());
     }
 
-    /** An agent covers the first few positions itself, and hands each of them a share of the rest. */
+    /** Covers the first positions, and delegates a share of the rest to each. */
     private static void run(Job job, int children, int positions, List<Integer> covered) {
         for (int child = 0; child < children && job.position(child) < positions; child++) {
             covered.add(job.position(child));

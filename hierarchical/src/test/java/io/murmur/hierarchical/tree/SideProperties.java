@@ -15,9 +15,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
 
-/**
- * In every split each agent is on exactly one side, whether the leader knows it or not, and neighbours stay together.
- */
+/** A split puts every location on exactly one side, and keeps neighbours together. */
 class SideProperties {
     @Provide
     Arbitrary<Location> locations() {
@@ -30,9 +28,9 @@ class SideProperties {
     }
 
     @Property
-    void everybodyIsOnExactlyOneSide(@ForAll("locations") Location pivot, @ForAll("locations") Location anybody) {
-        boolean lower = new Side(pivot, false).holds(anybody);
-        boolean upper = new Side(pivot, true).holds(anybody);
+    void everyLocationIsOnExactlyOneSide(@ForAll("locations") Location pivot, @ForAll("locations") Location location) {
+        boolean lower = new Side(pivot, false).holds(location);
+        boolean upper = new Side(pivot, true).holds(location);
         assertNotEquals(lower, upper);
     }
 

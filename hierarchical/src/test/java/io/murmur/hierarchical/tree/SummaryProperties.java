@@ -13,7 +13,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** The sum of many summaries is what one would count with all agents at hand. */
+/** Combining summaries gives the same result as counting all agents directly. */
 class SummaryProperties {
     private static final long ROOT = 1;
 
@@ -45,7 +45,7 @@ class SummaryProperties {
     }
 
     @Property
-    void addsUpEverythingAndCountsAsHoldersOnlyWhoHoldTheWantedRoot(@ForAll("summaries") List<Summary> parts) {
+    void sumsAllFieldsAndCountsOnlyHoldersOfTheWantedRoot(@ForAll("summaries") List<Summary> parts) {
         Summary sum = sum(parts);
         assertEquals(parts.stream().mapToInt(Summary::live).sum(), sum.live());
         assertEquals(parts.stream().mapToInt(Summary::groups).sum(), sum.groups());
@@ -62,14 +62,14 @@ class SummaryProperties {
     }
 
     @Property
-    void isTheSameInWhateverOrderReportsCome(@ForAll("summaries") List<Summary> parts, @ForAll Random random) {
+    void isIndependentOfReportOrder(@ForAll("summaries") List<Summary> parts, @ForAll Random random) {
         List<Summary> shuffled = new ArrayList<>(parts);
         Collections.shuffle(shuffled, random);
         assertEquals(sum(parts).plus(Summary.NONE, ROOT), sum(shuffled).plus(Summary.NONE, ROOT));
     }
 
     @Property
-    void aSumOfMoreThanCanBeCountedStaysASummary(@ForAll("summaries") List<Summary> parts) {
+    void saturatesInsteadOfOverflowing(@ForAll("summaries") List<Summary> parts) {
         Summary huge = new Summary(
                 Integer.MAX_VALUE, Integer.MAX_VALUE, 0, ROOT, Integer.MAX_VALUE, Integer.MAX_VALUE, 0, false);
         Summary sum = huge.plus(sum(parts), ROOT);

@@ -1,4 +1,4 @@
-/** What is known of the tree adds up. */
+/** Properties of the tree's values. */
 @NullMarked
 package io.murmur.hierarchical.tree;
 

@@ -18,9 +18,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/** Each message is read as it was written, and has exactly one encoding. Other bytes are rejected with their flaw. */
+/** Every message round-trips and has exactly one encoding. Other input is rejected with the right error. */
 class ElectionCodecProperties {
-    /** Where the slice of a circular begins. */
+    /** The offset of the slice in a relayable message. */
     private static final int SLICE = 26;
 
     @Provide
@@ -28,7 +28,7 @@ class ElectionCodecProperties {
         return ElectionMessages.any(Arbitraries.longs(), ElectionMessages.ids());
     }
 
-    private static Reading read(byte[] bytes) {
+    private static DecodeResult read(byte[] bytes) {
         return ElectionReader.read(bytes, 0, bytes.length);
     }
 
@@ -37,7 +37,7 @@ class ElectionCodecProperties {
         byte[] bytes = ElectionWriter.write(message);
         byte[] shifted = new byte[offset + bytes.length + 3];
         System.arraycopy(bytes, 0, shifted, offset, bytes.length);
-        assertEquals(new Reading.Read(message), ElectionReader.read(shifted, offset, bytes.length));
+        assertEquals(new DecodeResult.Read(message), ElectionReader.read(shifted, offset, bytes.length));
         assertTrue(bytes.length <= ElectionWriter.BYTES_MAX);
     }
 
@@ -45,9 +45,9 @@ class ElectionCodecProperties {
     void rejectsEveryTruncationAndEverySurplus(@ForAll("messages") ElectionMessage message) {
         byte[] bytes = ElectionWriter.write(message);
         for (int length = 0; length < bytes.length; length++) {
-            assertEquals(new Reading.Rejected(ElectionFlaw.TRUNCATED), ElectionReader.read(bytes, 0, length));
+            assertEquals(new DecodeResult.Rejected(DecodeError.TRUNCATED), ElectionReader.read(bytes, 0, length));
         }
-        assertEquals(new Reading.Rejected(ElectionFlaw.SURPLUS), read(Arrays.copyOf(bytes, bytes.length + 1)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.SURPLUS), read(Arrays.copyOf(bytes, bytes.length + 1)));
     }
 
     @Property(tries = 4_000, edgeCases = EdgeCasesMode.NONE)
@@ -58,7 +58,7 @@ class ElectionCodecProperties {
         byte[] bytes = ElectionWriter.write(message);
         byte[] mutated = bytes.clone();
         places.forEach(place -> mutated[place % mutated.length] ^= with);
-        if (!Arrays.equals(bytes, mutated) && read(mutated) instanceof Reading.Read other) {
+        if (!Arrays.equals(bytes, mutated) && read(mutated) instanceof DecodeResult.Read other) {
             assertNotEquals(message, other.message());
             assertArrayEquals(mutated, ElectionWriter.write(other.message()), "a second encoding");
         }
@@ -70,67 +70,67 @@ class ElectionCodecProperties {
         bytes[0] = ElectionWriter.VERSION;
         bytes[1] = (byte) kind;
         for (byte[] each : List.of(bytes, noise)) {
-            if (read(each) instanceof Reading.Read read) {
+            if (read(each) instanceof DecodeResult.Read read) {
                 assertArrayEquals(each, ElectionWriter.write(read.message()));
             }
         }
     }
 
     @Example
-    void theFirstFlawIsTold() {
+    void reportsTheFirstError() {
         ElectionMessage ack = new ElectionMessage.HeartbeatAck(1, 2, 3, new Stamp(4, 5), 6);
-        assertEquals(new Reading.Rejected(ElectionFlaw.VERSION), read(changed(ack, 0, 2)));
-        assertEquals(new Reading.Rejected(ElectionFlaw.KIND), read(changed(ack, 1, 10)));
-        assertEquals(new Reading.Rejected(ElectionFlaw.KIND), read(changed(ack, 1, 0)));
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(ack, 10, 0x80)));
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(ack, 34, 101)));
-        ElectionMessage answer = new ElectionMessage.VoteAnswer(1, 2, 3, true);
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(answer, 26, 2)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.VERSION), read(changed(ack, 0, 2)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.KIND), read(changed(ack, 1, 10)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.KIND), read(changed(ack, 1, 0)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(ack, 10, 0x80)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(ack, 34, 101)));
+        ElectionMessage response = new ElectionMessage.VoteAnswer(1, 2, 3, true);
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(response, 26, 2)));
     }
 
     @Example
     void membersOutOfOrderOrTwiceAreRejected() {
         byte[] bytes = ElectionWriter.write(heartbeat(Slice.NONE, Ids.NONE, Ids.of(7, 8)));
         int last = bytes.length - 2;
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(bytes, last, 7)));
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(bytes, last, 6)));
-        assertInstanceOf(Reading.Read.class, read(changed(bytes, last, 9)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(bytes, last, 7)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(bytes, last, 6)));
+        assertInstanceOf(DecodeResult.Read.class, read(changed(bytes, last, 9)));
     }
 
     @Example
-    void aHeartbeatTellsOfMembersOrOfDeputies() {
+    void rejectsAHeartbeatWithBothMembersAndDeputies() {
         byte[] bytes = ElectionWriter.write(heartbeat(Slice.NONE, Ids.of(9), Ids.of(7)));
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(bytes));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(bytes));
     }
 
     @Example
-    void aHeartbeatNamesAQuorumThatCanDecide() {
+    void rejectsAHeartbeatWithAnInvalidQuorum() {
         byte[] bytes = ElectionWriter.write(heartbeat(Slice.NONE, Ids.NONE, Ids.of(7, 8, 9)));
         int quorum = bytes.length - 1;
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(bytes, quorum, 1)));
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(bytes, quorum, 4)));
-        assertInstanceOf(Reading.Read.class, read(changed(bytes, quorum, 3)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(bytes, quorum, 1)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(bytes, quorum, 4)));
+        assertInstanceOf(DecodeResult.Read.class, read(changed(bytes, quorum, 3)));
     }
 
     @Example
-    void aSliceIsOfPlacesThatThereAreAndLacksNoOthers() {
+    void rejectsInvalidSlices() {
         byte[] bytes = ElectionWriter.write(heartbeat(new Slice(112, 0x8001, 1), Ids.NONE, Ids.NONE));
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(bytes, SLICE, 113)));
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(bytes, SLICE + 4, 2)));
-        byte[] nobody = ElectionWriter.write(heartbeat(Slice.NONE, Ids.NONE, Ids.NONE));
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(nobody, SLICE, 1)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(bytes, SLICE, 113)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(bytes, SLICE + 4, 2)));
+        byte[] empty = ElectionWriter.write(heartbeat(Slice.NONE, Ids.NONE, Ids.NONE));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(empty, SLICE, 1)));
     }
 
     @Example
-    void acksAreInTheOrderOfTheirPlaces() {
+    void rejectsAcksThatAreUnorderedOrOutOfRange() {
         ElectionMessage.Ack first = new ElectionMessage.Ack(4, 50, true);
         ElectionMessage.Ack second = new ElectionMessage.Ack(5, 50, false);
         byte[] bytes = ElectionWriter.write(new ElectionMessage.HeartbeatAcks(1, 2, 3, 4, List.of(first, second)));
         int place = bytes.length - 3;
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(bytes, place, 4)));
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(bytes, place, 3)));
-        assertEquals(new Reading.Rejected(ElectionFlaw.RANGE), read(changed(bytes, place, 128)));
-        assertInstanceOf(Reading.Read.class, read(changed(bytes, place, 127)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(bytes, place, 4)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(bytes, place, 3)));
+        assertEquals(new DecodeResult.Rejected(DecodeError.RANGE), read(changed(bytes, place, 128)));
+        assertInstanceOf(DecodeResult.Read.class, read(changed(bytes, place, 127)));
     }
 
     @Example

@@ -6,17 +6,17 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Any message there can be, with its extremes. */
+/** Generators for every valid election message, including extreme values. */
 public final class ElectionMessages {
     private ElectionMessages() {}
 
-    /** Messages of any kind, all of one group. */
+    /** Messages of any kind. */
     public static Arbitrary<ElectionMessage> any(Arbitrary<Long> groups, Arbitrary<Long> ids) {
         return Arbitraries.oneOf(List.of(
                 Combinators.combine(groups, terms(), ids, slices(), Arbitraries.integers(), stamps(), priorities())
                         .as(ElectionMessage.PreVote::new),
                 Combinators.combine(groups, terms(), Arbitraries.integers(), ownTerms(), flags())
-                        .as(ElectionMessage.PreVoteAnswer::new),
+                        .as(ElectionMessage.PreVoteResponse::new),
                 Combinators.combine(groups, terms(), ids, slices(), stamps()).as(ElectionMessage.Vote::new),
                 Combinators.combine(groups, terms(), ownTerms(), flags()).as(ElectionMessage.VoteAnswer::new),
                 heartbeats(groups, ids),
@@ -50,7 +50,7 @@ public final class ElectionMessages {
                         configured));
     }
 
-    /** Electorates of these members, with every quorum that they can have. */
+    /** Electorates of these members, with any valid quorum. */
     static Arbitrary<Electorate> electorates(Arbitrary<Ids> members) {
         return Combinators.combine(
                         members.map(Electorate::of), Arbitraries.doubles().between(0, 1))
@@ -78,11 +78,11 @@ public final class ElectionMessages {
         return Combinators.combine(places, priorities(), flags())
                 .as(ElectionMessage.Ack::new)
                 .list()
-                .uniqueElements(ElectionMessage.Ack::place)
+                .uniqueElements(ElectionMessage.Ack::index)
                 .ofMinSize(1)
                 .ofMaxSize(Slice.SPAN)
                 .map(list -> list.stream()
-                        .sorted(Comparator.comparingInt(ElectionMessage.Ack::place))
+                        .sorted(Comparator.comparingInt(ElectionMessage.Ack::index))
                         .toList());
     }
 
@@ -93,7 +93,7 @@ public final class ElectionMessages {
                 .map(list -> Ids.of(list.stream().mapToLong(Long::longValue).toArray()));
     }
 
-    /** Any id of a member. */
+    /** Any valid member id. */
     public static Arbitrary<Long> ids() {
         return Arbitraries.longs().filter(id -> id != 0);
     }

@@ -16,7 +16,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 
-/** On the way to any members, two quorums never decide apart, and the members are reached in the end. */
+/** The quorums of consecutive configurations intersect, and reconfiguration reaches its target. */
 class ElectorateProperties {
     @Provide
     Arbitrary<Electorate> electorates() {
@@ -35,11 +35,11 @@ class ElectorateProperties {
     }
 
     @Property
-    void whoDecidesNextMeetsWhoeverDecidesNow(
+    void consecutiveQuorumsIntersect(
             @ForAll("electorates") Electorate now,
             @ForAll("members") Ids wanted,
-            @ForAll @IntRange(max = Ids.MAX) int heard) {
-        Electorate next = now.towards(wanted, now.members().at(0), heard);
+            @ForAll @IntRange(max = Ids.MAX) int responsive) {
+        Electorate next = now.towards(wanted, now.members().at(0), responsive);
         long together = LongStream.concat(
                         Arrays.stream(now.members().toArray()),
                         Arrays.stream(next.members().toArray()))
@@ -49,7 +49,7 @@ class ElectorateProperties {
     }
 
     @Property
-    void isWhatWasWantedAfterAFewSteps(@ForAll("electorates") Electorate now, @ForAll("members") Ids wanted) {
+    void reachesTheTargetInAFewSteps(@ForAll("electorates") Electorate now, @ForAll("members") Ids wanted) {
         long keeping = now.members().at(0);
         Electorate next = now;
         int steps = 0;
@@ -57,8 +57,8 @@ class ElectorateProperties {
             before = next;
             next = before.towards(wanted, keeping, Ids.MAX);
         }
-        boolean room = wanted.contains(keeping) || wanted.size() < Ids.MAX;
-        if (room) {
+        boolean fits = wanted.contains(keeping) || wanted.size() < Ids.MAX;
+        if (fits) {
             Ids all = wanted.contains(keeping) ? wanted : wanted.with(keeping);
             assertEquals(Electorate.of(all), next);
         }
@@ -66,45 +66,47 @@ class ElectorateProperties {
     }
 
     @Property
-    void mayLoseAThirdAfterAnyStepThatChangesSeveral(@ForAll("members") Ids members, @ForAll("members") Ids wanted) {
+    void toleratesAThirdFailingAfterAnyStep(@ForAll("members") Ids members, @ForAll("members") Ids wanted) {
         Electorate now = Electorate.of(members);
         Electorate next = now.towards(wanted, now.members().at(0), Ids.MAX);
         int size = next.members().size();
         assertTrue(next.quorum() <= Math.max(size / 2 + 1, size * 2 / 3), next.toString());
     }
 
-    /** The new members may never be heard of. Their unit would then be without a leader. */
+    /** The new members may never respond, which would leave the unit without a leader. */
     @Property
-    void whereSeveralComeThoseHeardOfDecideWithoutThem(
+    void responsiveMembersFormAQuorumWhenSeveralAreAdded(
             @ForAll("electorates") Electorate now,
             @ForAll("members") Ids wanted,
-            @ForAll @IntRange(max = Ids.MAX) int heard) {
-        Electorate next = now.towards(wanted, now.members().at(0), heard);
+            @ForAll @IntRange(max = Ids.MAX) int responsive) {
+        Electorate next = now.towards(wanted, now.members().at(0), responsive);
         Ids before = now.members();
-        long come = Arrays.stream(next.members().toArray())
+        long added = Arrays.stream(next.members().toArray())
                 .filter(id -> !before.contains(id))
                 .count();
-        assertTrue(come <= 1 || next.quorum() <= heard, come + " come: " + next + ", " + heard + " heard of");
+        assertTrue(
+                added <= 1 || next.quorum() <= responsive,
+                added + " added: " + next + ", " + responsive + " responsive");
     }
 
     @Property
-    void getsThereHoweverFewAreHeardOf(
+    void makesProgressHoweverFewMembersRespond(
             @ForAll("electorates") Electorate now,
             @ForAll("members") Ids wanted,
-            @ForAll @IntRange(max = Ids.MAX) int heard) {
+            @ForAll @IntRange(max = Ids.MAX) int responsive) {
         long keeping = now.members().at(0);
         Assume.that(wanted.contains(keeping) || wanted.size() < Ids.MAX);
         Ids all = (wanted.contains(keeping) ? wanted : wanted.with(keeping)).sorted();
         Electorate next = now;
         while (!next.members().equals(all)) {
             Electorate before = next;
-            next = before.towards(wanted, keeping, heard);
+            next = before.towards(wanted, keeping, responsive);
             assertNotEquals(before.members(), next.members(), "one can always change");
         }
     }
 
     @Example
-    void aMajorityAtLeastDecidesAndNoMoreThanThereAre() {
+    void aQuorumIsBetweenAMajorityAndAllMembers() {
         assertThrows(IllegalArgumentException.class, () -> new Electorate(Ids.of(1, 2, 3, 4), 2));
         assertThrows(IllegalArgumentException.class, () -> new Electorate(Ids.of(1, 2, 3, 4), 5));
         assertThrows(IllegalArgumentException.class, () -> new Electorate(Ids.NONE, 1));

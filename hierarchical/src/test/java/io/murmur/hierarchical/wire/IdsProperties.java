@@ -11,7 +11,7 @@ import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
 
 class IdsProperties {
-    /** Few different ids, so that some occur twice. */
+    /** A small domain, so that duplicates occur. */
     @Property
     void idsAreDifferentAndNoneIsZero(@ForAll @Size(max = 8) @LongRange(min = -9, max = 9) long[] ids) {
         boolean good = Arrays.stream(ids).distinct().count() == ids.length
@@ -19,9 +19,9 @@ class IdsProperties {
         assertEquals(good, Ids.areDistinct(ids));
     }
 
-    /** A roster lists ids without a sign: those below 0 come last. */
+    /** A roster sorts ids as unsigned, so negative ones come last. */
     @Property
-    void idsInTheOrderOfARosterAreFound(@ForAll @Size(max = 100) long[] drawn) {
+    void acceptsAndSortsIdsInRosterOrder(@ForAll @Size(max = 100) long[] drawn) {
         long[] ids = Arrays.stream(drawn)
                 .filter(id -> id != 0)
                 .distinct()
@@ -35,7 +35,7 @@ class IdsProperties {
     }
 
     @Property(tries = 50)
-    void oneMoreMustBeAnother(@ForAll @LongRange(min = 1, max = 5) long id) {
+    void appendsOnlyNewIds(@ForAll @LongRange(min = 1, max = 5) long id) {
         Ids three = Ids.of(1, 2, 3);
         if (id <= 3) {
             assertThrows(IllegalArgumentException.class, () -> three.with(id));

@@ -16,7 +16,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Each message of the multicast is read as it was written, and other bytes are not read at all. */
+/** Every multicast message round-trips, and other input is rejected. */
 class SpreadCodecProperties {
     @Provide
     Arbitrary<SpreadMessage> messages() {
@@ -32,7 +32,7 @@ class SpreadCodecProperties {
                         Arbitraries.doubles().between(0, 0.99))
                 .as((number, job, copies, share) ->
                         new SpreadMessage.Carry(number, job, (int) (share * copies), copies));
-        return Arbitraries.oneOf(carries, Arbitraries.integers().map(SpreadMessage.Carried::new));
+        return Arbitraries.oneOf(carries, Arbitraries.integers().map(SpreadMessage.CarryAck::new));
     }
 
     @Property
@@ -41,7 +41,7 @@ class SpreadCodecProperties {
     }
 
     @Property
-    void refusesEveryTruncationAndEverySurplus(@ForAll("messages") SpreadMessage message) {
+    void rejectsEveryTruncationAndEverySurplus(@ForAll("messages") SpreadMessage message) {
         byte[] bytes = SpreadCodec.write(message).toArray();
         for (int length = 0; length < bytes.length; length++) {
             assertNull(SpreadCodec.read(Bytes.of(Arrays.copyOf(bytes, length))), "cut to " + length);
@@ -50,7 +50,7 @@ class SpreadCodecProperties {
     }
 
     @Example
-    void refusesPositionsThatNoUnitHasAndCopiesBeyondTheirNumber() {
+    void rejectsPositionsAndCopiesOutOfRange() {
         Job job = new Job(1, 0, 1);
         for (SpreadMessage.Carry carry : List.of(
                 new SpreadMessage.Carry(1, new Job(1, Job.POSITION_MAX + 1, 1), 0, 0),
@@ -62,7 +62,7 @@ class SpreadCodecProperties {
     }
 
     @Property
-    void readsMutatedBytesAsWhatTheySayOrNotAtAll(
+    void mutatedBytesAreRejectedOrCanonical(
             @ForAll("messages") SpreadMessage message, @ForAll List<Integer> places, @ForAll byte with) {
         byte[] bytes = SpreadCodec.write(message).toArray();
         places.forEach(place -> bytes[Math.floorMod(place, bytes.length)] ^= with);

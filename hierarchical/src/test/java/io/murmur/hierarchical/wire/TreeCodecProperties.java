@@ -26,7 +26,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Each message of the tree is read as it was written, and other bytes are not read at all. */
+/** Every tree message round-trips, and other input is rejected. */
 class TreeCodecProperties {
     private static Arbitrary<Long> ids() {
         return Arbitraries.longs().filter(id -> id != 0);
@@ -114,7 +114,7 @@ class TreeCodecProperties {
                 .as(MissingGroup::new)
                 .list()
                 .ofMaxSize(Directory.ABSENT_MAX)
-                .map(absences -> Directory.empty(1, 1).lacking(absences).absent());
+                .map(absences -> Directory.empty(1, 1).withAbsent(absences).absent());
     }
 
     private static Arbitrary<List<Long>> longs() {
@@ -127,12 +127,12 @@ class TreeCodecProperties {
         return Ids.of(all.distinct().toArray());
     }
 
-    private static Arbitrary<TreeMessage.Founding.Half> halves() {
+    private static Arbitrary<TreeMessage.Split.Half> halves() {
         return Combinators.combine(ids(), contacts().list().ofMinSize(1).ofMaxSize(Descriptor.BRIEF_NODES))
-                .as(TreeMessage.Founding.Half::new);
+                .as(TreeMessage.Split.Half::new);
     }
 
-    private static Arbitrary<TreeMessage.Founding> foundings() {
+    private static Arbitrary<TreeMessage.Split> foundings() {
         return Combinators.combine(
                         levels(),
                         ids(),
@@ -142,13 +142,13 @@ class TreeCodecProperties {
                         ids().list().uniqueElements().ofMaxSize(TreeMessage.FOUNDERS_MAX - 1),
                         halves(),
                         descriptors(4).map(Descriptor::brief))
-                .as((level, group, term, side, half, others, other, above) -> new TreeMessage.Founding(
+                .as((level, group, term, side, half, others, other, above) -> new TreeMessage.Split(
                         level, group, term, side, half, founders(half.first(), others), other, above, List.of()))
-                .flatMap(TreeCodecProperties::told);
+                .flatMap(TreeCodecProperties::variants);
     }
 
-    /** The order as founders get it, with as many relays as fit, and as the others get it. */
-    private static Arbitrary<TreeMessage.Founding> told(TreeMessage.Founding founding) {
+    /** The order for founders, with as many relay targets as fit, and its brief and mirrored forms. */
+    private static Arbitrary<TreeMessage.Split> variants(TreeMessage.Split founding) {
         return Arbitraries.oneOf(
                 contacts().list().ofMaxSize(TreeCodec.relays(founding)).map(founding::relayedTo),
                 Arbitraries.of(founding.brief(), founding.mirrored()));
@@ -180,23 +180,23 @@ class TreeCodecProperties {
                         .as(TreeMessage.Listing::new),
                 foundings(),
                 Combinators.combine(ids(), Arbitraries.longs().greaterOrEqual(0), descriptors)
-                        .as(TreeMessage.Merger::new),
+                        .as(TreeMessage.Merge::new),
                 ids().map(TreeMessage.Inquiry::new),
                 ids().map(TreeMessage.Left::new),
                 Combinators.combine(
                                 Arbitraries.of(false, true),
                                 Arbitraries.integers().greaterOrEqual(0),
                                 chains())
-                        .as(TreeMessage.Hail::new),
+                        .as(TreeMessage.Discovery::new),
                 Combinators.combine(Arbitraries.integers(), contacts()).as(TreeMessage.Pointer::new),
-                Combinators.combine(ids(), contacts().list().ofMaxSize(TreeMessage.ROLL_MAX))
-                        .as(TreeMessage.Roll::new),
+                Combinators.combine(ids(), contacts().list().ofMaxSize(TreeMessage.ADDRESS_LIST_MAX))
+                        .as(TreeMessage.AddressList::new),
                 Combinators.combine(
                                 Arbitraries.integers().between(0, Zone.LABEL_BYTES_MAX),
                                 contacts().list().ofMaxSize(TreeMessage.CONTACTS_MAX))
                         .as(TreeMessage.Referral::new),
                 Combinators.combine(contacts(), zones()).as(TreeMessage.Seek::new),
-                Arbitraries.integers().map(TreeMessage.Count::new),
+                Arbitraries.integers().map(TreeMessage.CountRequest::new),
                 Combinators.combine(Arbitraries.integers(), levels(), levels(), summaries())
                         .as(TreeMessage.Counted::new)));
     }
@@ -209,7 +209,7 @@ class TreeCodecProperties {
     }
 
     @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
-    void refusesEveryTruncationAndEverySurplus(@ForAll("messages") TreeMessage message) {
+    void rejectsEveryTruncationAndEverySurplus(@ForAll("messages") TreeMessage message) {
         byte[] bytes = TreeCodec.write(message).toArray();
         for (int length = 0; length < bytes.length; length++) {
             assertNull(TreeCodec.read(Bytes.of(Arrays.copyOf(bytes, length))), "cut to " + length);
@@ -218,7 +218,7 @@ class TreeCodecProperties {
     }
 
     @Property(tries = 4_000, edgeCases = EdgeCasesMode.NONE)
-    void readsMutatedBytesAsWhatTheySayOrNotAtAll(
+    void mutatedBytesAreRejectedOrCanonical(
             @ForAll("messages") TreeMessage message, @ForAll List<Integer> places, @ForAll byte with) {
         byte[] bytes = TreeCodec.write(message).toArray();
         places.forEach(place -> bytes[Math.floorMod(place, bytes.length)] ^= with);

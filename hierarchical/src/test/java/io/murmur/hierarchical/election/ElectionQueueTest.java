@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.hierarchical.testing.Desk;
+import io.murmur.hierarchical.testing.RecordingElectionHost;
 import io.murmur.hierarchical.wire.ElectionMessage;
 import io.murmur.hierarchical.wire.Electorate;
 import io.murmur.hierarchical.wire.Ids;
@@ -14,32 +14,32 @@ import io.murmur.protocol.host.SeededRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What waits when a member has sent as much as it may. Member 1 of 128 asked, stood and won at one moment. */
-class ElectionPaceTest {
+/** Queueing at the send limit. Member 1 of 128 runs its pre-vote and vote, and wins, all at the same instant. */
+class ElectionQueueTest {
     private static final long GROUP = 5;
     private static final int SIZE = 128;
-    private static final int MOST = 24;
+    private static final int LIMIT = 24;
     private static final int ROUND = 11;
     private static final ElectionSettings SETTINGS = ElectionSettings.lan();
     private static final Ids MEMBERS = Ids.of(LongStream.rangeClosed(1, SIZE).toArray());
 
-    private final Desk desk = new Desk();
+    private final RecordingElectionHost host = new RecordingElectionHost();
     private final Election election = new Election(
-            GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS, 1)), new SeededRandom(1), desk);
+            GROUP, 1, 50, SETTINGS, HardState.fresh(Configuration.founding(MEMBERS, 1)), new SeededRandom(1), host);
     private final long waiting;
-    private final int asked;
+    private final int requests;
     private long nowNanos = 1_000;
 
-    ElectionPaceTest() {
+    ElectionQueueTest() {
         election.start(nowNanos);
-        election.fire(nowNanos, desk.token());
-        answer(new ElectionMessage.PreVoteAnswer(GROUP, 1, 1, 0, true));
+        election.fire(nowNanos, host.token());
+        answer(new ElectionMessage.PreVoteResponse(GROUP, 1, 1, 0, true));
         answer(new ElectionMessage.VoteAnswer(GROUP, 1, 1, true));
         assertEquals(ElectionState.LEADER, election.state());
-        asked = (int) desk.sent.stream()
-                .filter(message -> message instanceof ElectionMessage.Question)
+        requests = (int) host.sent.stream()
+                .filter(message -> message instanceof ElectionMessage.VoteRequest)
                 .count();
-        waiting = desk.planned.get(desk.planned.size() - 2);
+        waiting = host.timers.get(host.timers.size() - 2);
     }
 
     private void answer(ElectionMessage yes) {
@@ -49,36 +49,36 @@ class ElectionPaceTest {
     }
 
     private void idle(long nanos) {
-        desk.clear();
+        host.clear();
         nowNanos += nanos;
         election.fire(nowNanos, waiting);
     }
 
     @Test
-    void sendsWhatItMayAndTheRestWhenItMayAgain() {
-        assertEquals(MOST, desk.sent.size());
-        assertTrue(asked + ROUND > MOST);
+    void sendsUpToTheLimitAndTheRestInTheNextWindow() {
+        assertEquals(LIMIT, host.sent.size());
+        assertTrue(requests + ROUND > LIMIT);
         idle(220_000_000);
-        assertEquals(asked + ROUND - MOST, desk.sent.size());
-        desk.sent.forEach(message -> assertInstanceOf(ElectionMessage.Heartbeat.class, message));
+        assertEquals(requests + ROUND - LIMIT, host.sent.size());
+        host.sent.forEach(message -> assertInstanceOf(ElectionMessage.Heartbeat.class, message));
     }
 
     @Test
-    void whatTheHostAllowsNotNowIsSentWhenItDoes() {
+    void retriesAMessageThatTheHostDeclined() {
         idle(220_000_000);
-        desk.clear();
+        host.clear();
         nowNanos += 220_000_000;
-        desk.full = true;
+        host.full = true;
         election.receive(nowNanos, 2, new ElectionMessage.PreVote(GROUP, 3, 2, Slice.NONE, 1, new Stamp(1, 1), 50));
-        assertEquals(0, desk.sent.size());
-        long again = desk.token();
-        desk.full = false;
+        assertEquals(0, host.sent.size());
+        long again = host.token();
+        host.full = false;
         election.fire(nowNanos + 50_000_000, again);
-        assertInstanceOf(ElectionMessage.PreVoteAnswer.class, desk.sent.getFirst());
+        assertInstanceOf(ElectionMessage.PreVoteResponse.class, host.sent.getFirst());
     }
 
     @Test
-    void whatWaitsOfARoleThatIsOverIsNotSent() {
+    void dropsTheQueuedMessagesOfAFormerRole() {
         election.receive(
                 nowNanos,
                 2,
@@ -86,7 +86,7 @@ class ElectionPaceTest {
                         GROUP, 9, 2, Slice.NONE, 1, SETTINGS.leaseNanos(), 1, Ids.NONE, Electorate.of(MEMBERS)));
         assertEquals(ElectionState.FOLLOWER, election.state());
         idle(220_000_000);
-        assertEquals(1, desk.sent.size());
-        assertInstanceOf(ElectionMessage.HeartbeatAck.class, desk.sent.getFirst());
+        assertEquals(1, host.sent.size());
+        assertInstanceOf(ElectionMessage.HeartbeatAck.class, host.sent.getFirst());
     }
 }

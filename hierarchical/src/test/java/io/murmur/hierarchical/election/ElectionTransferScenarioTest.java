@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The next leader is the successor that was named, a deputy, or the member with the highest priority. */
-class ElectionHandOverScenarioTest {
+/** The next leader is the transfer's target, a deputy, or the member with the highest priority. */
+class ElectionTransferScenarioTest {
     private static final int RUNS = 40;
     private static final long GAP_NANOS_MAX = 60 * Links.MILLI;
 
@@ -45,7 +45,7 @@ class ElectionHandOverScenarioTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 9, 10, 17, 47, 62, 77, 100, 127, 128})
-    void groupsOfAllSizesAreHandedOverWithoutAPause(int size) {
+    void leadershipTransfersPromptlyAtEveryGroupSize(int size) {
         for (long seed = 0; seed < 3; seed++) {
             Group group = settled(seed, size, _ -> 50);
             long successor = group.leader().orElseThrow().election().deputies().at(0);
@@ -56,7 +56,7 @@ class ElectionHandOverScenarioTest {
     }
 
     @Test
-    void aSuccessorThatIsGoneCostsADeputysTurn() {
+    void aDeputyTakesOverPromptlyIfTheSuccessorIsDead() {
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = settled(seed, 10, _ -> 50);
             Node old = group.leader().orElseThrow();
@@ -67,7 +67,7 @@ class ElectionHandOverScenarioTest {
     }
 
     @Test
-    void theFirstDeputyThatLivesTakesOver() {
+    void theFirstLiveDeputyTakesOver() {
         for (long seed = 0; seed < RUNS; seed++) {
             for (int gone = 0; gone < 3; gone++) {
                 Group group = settled(seed, 10, _ -> 50);
@@ -85,7 +85,7 @@ class ElectionHandOverScenarioTest {
     }
 
     @Test
-    void deputiesAreNamedByPriority() {
+    void deputiesAreOrderedByPriority() {
         Group group = settled(1, 10, id -> (int) id * 5);
         Node leader = group.leader().orElseThrow();
         Ids deputies = leader.election().deputies();
@@ -95,20 +95,20 @@ class ElectionHandOverScenarioTest {
     }
 
     @Test
-    void aClearlyHigherPriorityIsHandedTheLeadWithoutAPause() {
+    void leadershipTransfersToAMuchHigherPriority() {
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = settled(seed, 5, id -> id == 3 ? 50 : 20);
             group.node(3).crash();
             assertTrue(group.runUntil(() -> group.leader().filter(Node::up).isPresent(), 3 * Group.SECOND));
             group.node(3).restart();
-            assertTrue(group.runUntil(() -> group.leader().isEmpty(), 10 * Group.SECOND), "nobody handed over");
+            assertTrue(group.runUntil(() -> group.leader().isEmpty(), 10 * Group.SECOND), "no leadership transfer");
             assertTrue(group.runUntil(() -> group.leader().isPresent(), GAP_NANOS_MAX), "seed " + seed);
             assertEquals(3, group.leader().orElseThrow().id);
         }
     }
 
     @Test
-    void aLittleHigherPriorityUnseatsNobody() {
+    void aSlightlyHigherPriorityCausesNoTransfer() {
         Group group = settled(2, 5, id -> 50 + (int) id);
         Node leader = group.leader().orElseThrow();
         group.runFor(20 * Group.SECOND);
@@ -116,7 +116,7 @@ class ElectionHandOverScenarioTest {
     }
 
     @Test
-    void higherPriorityStandsEarlier() {
+    void aHigherPriorityCampaignsEarlier() {
         int won = 0;
         for (long seed = 0; seed < RUNS; seed++) {
             Group group = new Group(seed, 5, Group.Traits.of(id -> id == 2 ? 100 : 0, _ -> 1));
@@ -127,7 +127,7 @@ class ElectionHandOverScenarioTest {
     }
 
     @Test
-    void whoLeavesNeverStandsAgain() {
+    void aMemberThatLeftNeverLeadsAgain() {
         Group group = settled(8, 3, _ -> 50);
         Node leaving = group.leader().orElseThrow();
         leaving.leave();

@@ -12,13 +12,13 @@ import io.murmur.protocol.testing.Swarm;
 import io.murmur.protocol.testing.Tools;
 import java.util.stream.IntStream;
 
-/** What a test of one part of an agent needs: a recording host, and time. */
-public final class Bench {
+/** An agent context with a recording host and a manual clock, for component tests. */
+public final class TestContext {
     public final RecordingHost host = new RecordingHost();
     public final AgentContext local;
 
-    /** Agent 0 of a group of so many. */
-    public Bench(long seed, int members) {
+    /** Creates agent 0 of a group of this size. */
+    public TestContext(long seed, int members) {
         Roster roster =
                 Roster.of(IntStream.range(0, members).mapToObj(Swarm::member).toList());
         local = new AgentContext(

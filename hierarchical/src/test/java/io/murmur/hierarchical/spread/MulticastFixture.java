@@ -28,8 +28,8 @@ import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One agent of a group on a recording host, and its time. Tests see the entries that it sends. */
-final class Stage {
+/** One group member on a recording host with a manual clock, for multicast tests. */
+final class MulticastFixture {
     static final int TIMER = Timer.EXTENSION + 1;
     static final long INTERVAL_NANOS = 200 * Swarm.MILLI;
     /** The start of an interval. */
@@ -43,7 +43,7 @@ final class Stage {
     private final TreeMap<Long, Long> due = new TreeMap<>();
     private long nowNanos = BEGINNING_NANOS;
 
-    Stage(int index, int members) {
+    MulticastFixture(int index, int members) {
         Roster roster =
                 Roster.of(IntStream.range(0, members).mapToObj(Swarm::member).toList());
         local = new AgentContext(
@@ -63,17 +63,19 @@ final class Stage {
         return new Contact(Swarm.member(index).id(), Swarm.address(index));
     }
 
-    /** A group whose nodes are the agents with these numbers. */
+    /** A group whose nodes are consecutive agents, starting at {@code first}. */
     static Descriptor group(long id, int level, int first, int nodes) {
         return new Descriptor(
                 id,
                 level,
                 1,
                 1,
-                IntStream.range(first, first + nodes).mapToObj(Stage::contact).toList());
+                IntStream.range(first, first + nodes)
+                        .mapToObj(MulticastFixture::contact)
+                        .toList());
     }
 
-    /** An entry that some agent wrote so many milliseconds after the beginning. */
+    /** An entry written {@code millis} after the start. */
     Entry entry(String key, long millis) {
         Origin origin = new Origin(Version.of(BEGINNING_NANOS / Swarm.MILLI + millis, 0), 7, Scope.SWARM);
         return Entry.put(origin, Swarm.bytes(key), new byte[8], tools.hasher());
@@ -85,7 +87,7 @@ final class Stage {
         return entry;
     }
 
-    /** Lets time pass, and fires the timers that are due in it. */
+    /** Advances the clock, and fires the timers that fall due. */
     void run(long nanos, LongConsumer fire) {
         long end = nowNanos + nanos;
         collect();
@@ -100,19 +102,19 @@ final class Stage {
         local.now(nowNanos);
     }
 
-    /** Keeps the last of several timers for one moment. The others were given up. */
+    /** Of several timers for the same instant only the last is retained; the others are stale. */
     private void collect() {
         host.takeAlarms().forEach(alarm -> due.put(nowNanos + alarm.delayNanos(), alarm.token()));
     }
 
-    /** Returns the message of the multicast in a datagram, if there is one. */
-    static Stream<SpreadMessage> spoken(RecordingHost.Sent sent) {
+    /** Returns the multicast messages in a datagram. */
+    static Stream<SpreadMessage> decoded(RecordingHost.Sent sent) {
         return sent.messages().stream()
                 .filter(Message.Extension.class::isInstance)
                 .map(message -> SpreadCodec.read(((Message.Extension) message).body()));
     }
 
-    /** Returns a message of the multicast as it travels. */
+    /** Wraps a multicast message as an extension. */
     static Message wrapped(SpreadMessage message) {
         Bytes body = SpreadCodec.write(message);
         return new Message.Extension(body);

@@ -29,22 +29,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Two agents with one key have one vote. After they have noticed each other, the younger one neither votes nor leads.
+ * Two agents with the same identity share one vote. Once they detect each other, the newer one neither votes nor leads.
  */
-class TwinsScenarioTest {
+class DuplicateIdentityScenarioTest {
     private static final int AGENTS = 5;
     private static final int ORIGINAL = 4;
     private static final int COPY = 5;
 
-    private final List<Folder> folders = new ArrayList<>();
+    private final List<MemoryStore> stores = new ArrayList<>();
 
-    /** What an agent's data folder holds of its elections. */
-    private static final class Folder implements ElectionStore {
+    /** The election state in an agent's data directory. */
+    private static final class MemoryStore implements ElectionStore {
         private final Map<Long, HardState> elections = new LinkedHashMap<>();
         private long group;
 
-        Folder copy() {
-            Folder copy = new Folder();
+        MemoryStore copy() {
+            MemoryStore copy = new MemoryStore();
             copy.elections.putAll(elections);
             copy.group = group;
             return copy;
@@ -80,16 +80,16 @@ class TwinsScenarioTest {
         }
     }
 
-    private void folder(Swarm swarm, Folder folder) {
-        folders.add(folder);
+    private void store(Swarm swarm, MemoryStore store) {
+        stores.add(store);
         swarm.extending(
-                local -> new Hierarchy(local, HierarchySettings.lan(), KnownTree.NONE, folder, ValueInterner.NONE));
+                local -> new Hierarchy(local, HierarchySettings.lan(), KnownTree.NONE, store, ValueInterner.NONE));
     }
 
     private Swarm led(long seed) {
         Swarm swarm = new Swarm(Settings.lan(), seed);
         for (int i = 0; i < AGENTS; i++) {
-            folder(swarm, new Folder());
+            store(swarm, new MemoryStore());
             if (i == 0) {
                 swarm.join();
             } else {
@@ -100,7 +100,7 @@ class TwinsScenarioTest {
         return swarm;
     }
 
-    /** Returns how many members the configuration of each agent has at least. */
+    /** Returns the size of the smallest configuration of any agent. */
     private static int votes(Swarm swarm) {
         return IntStream.range(0, AGENTS)
                 .map(i -> hierarchy(swarm, i).kept().values().stream()
@@ -116,17 +116,17 @@ class TwinsScenarioTest {
     }
 
     private static boolean acts(Swarm swarm, int index) {
-        List<TreeView.GroupView> seats = hierarchy(swarm, index).view().memberships();
-        return !seats.isEmpty() && seats.getFirst().acts(swarm.nowNanos());
+        List<TreeView.GroupView> memberships = hierarchy(swarm, index).view().memberships();
+        return !memberships.isEmpty() && memberships.getFirst().acts(swarm.nowNanos());
     }
 
     private static long acting(Swarm swarm) {
         return IntStream.range(0, swarm.size()).filter(i -> acts(swarm, i)).count();
     }
 
-    /** Starts an agent from a copy of another one's folder, while that one runs. */
+    /** Starts an agent from a copy of a running agent's data directory. */
     private void copy(Swarm swarm, int seed) {
-        folder(swarm, folders.get(ORIGINAL).copy());
+        store(swarm, stores.get(ORIGINAL).copy());
         Member original = Swarm.member(ORIGINAL);
         Member copy = new Member(original.id(), Swarm.address(COPY), 1, Status.ALIVE, original.name());
         assertEquals(COPY, swarm.join(copy, Swarm.address(COPY), seed));
@@ -153,10 +153,10 @@ class TwinsScenarioTest {
         assertFalse(isSilent(swarm, ORIGINAL));
     }
 
-    /** Each side of the cut has three of five votes, since both have the vote of the copied agent. */
+    /** Each side of the partition has three of five votes, because both have the duplicated identity. */
     @ParameterizedTest
     @ValueSource(longs = {4, 5, 6})
-    void afterACutWithATwinOnEachSideOneLeaderIsLeft(long seed) {
+    void oneLeaderRemainsAfterAPartitionWithADuplicateOnEachSide(long seed) {
         Swarm swarm = led(seed);
         swarm.network().only((from, to) -> side(from) == side(to));
         copy(swarm, 0);

@@ -10,7 +10,7 @@ import io.murmur.hierarchical.group.LocalGroups;
 import io.murmur.hierarchical.group.ValueInterner;
 import io.murmur.hierarchical.report.Summaries;
 import io.murmur.hierarchical.reshape.MembersByLocation.Neighbour;
-import io.murmur.hierarchical.testing.Bench;
+import io.murmur.hierarchical.testing.TestContext;
 import io.murmur.hierarchical.tree.Contact;
 import io.murmur.hierarchical.tree.Descriptor;
 import io.murmur.hierarchical.tree.Directory;
@@ -21,16 +21,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/**
- * Which members the leader of a unit counts when it splits the unit. Agent 0 gets reports of two groups beside its own,
- * out of three.
- */
-class HeardMembersTest {
+/** Which members a unit's leader includes in a split. Two of the three other groups report to agent 0. */
+class ReportingMembersTest {
     private static final HierarchySettings SETTINGS = HierarchySettings.lan();
     private static final long UNIT = 50;
     private static final Summary SUMMARY = new Summary(80, 1, 0, 0, 0, 0, 1, false);
 
-    private final Bench bench = new Bench(1, 1);
+    private final TestContext bench = new TestContext(1, 1);
     private final List<Descriptor> listed = List.of(group(60, 0, 0), group(61, 0, 1), group(62, 0, 2), group(63, 0, 3));
     private final KnownTree tree =
             new KnownTree(List.of(listed.getFirst(), group(UNIT, 1, 0)), List.of(Directory.of(UNIT, 1, listed)));
@@ -39,7 +36,7 @@ class HeardMembersTest {
     private final Summaries summaries = new Summaries(bench.local, groups, SETTINGS);
     private final MembersByLocation members = new MembersByLocation(bench.local, groups, summaries);
 
-    HeardMembersTest() {
+    ReportingMembersTest() {
         report(61);
         report(62);
     }
@@ -53,22 +50,22 @@ class HeardMembersTest {
     }
 
     @Test
-    void whoseGroupReports() {
-        assertEquals(Set.of(contact(0), contact(1), contact(2)), contacts(members.heard(1)));
-        assertEquals(3, summaries.heard(1));
+    void aSplitIncludesGroupsThatReport() {
+        assertEquals(Set.of(contact(0), contact(1), contact(2)), contacts(members.reporting(1)));
+        assertEquals(3, summaries.countReporting(1));
     }
 
     @Test
-    void notWhoseGroupWasListedAndIsSilent() {
+    void aSplitExcludesGroupsThatStoppedReporting() {
         bench.pass(SETTINGS.formation().reportNanos());
         report(62);
         bench.pass(SETTINGS.formation().reportNanos() + 1);
-        assertEquals(Set.of(contact(0), contact(2)), contacts(members.heard(1)));
+        assertEquals(Set.of(contact(0), contact(2)), contacts(members.reporting(1)));
     }
 
-    /** Members of a unit are told to join another one even if they were not heard of. */
+    /** A merge order also goes to members that have not reported. */
     @Test
-    void butAllForAMerger() {
+    void aMergeIncludesAllListedGroups() {
         assertEquals(4, members.all(1).size());
     }
 }

@@ -8,16 +8,16 @@ import io.murmur.hierarchical.wire.ElectionMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A host that records what it is asked for. */
-public final class Desk implements ElectionHost {
+/** An election host that records every call. */
+public final class RecordingElectionHost implements ElectionHost {
     public final List<ElectionMessage> sent = new ArrayList<>();
     public final List<Long> sentTo = new ArrayList<>();
     public final List<ElectionEvent> events = new ArrayList<>();
-    public final List<Long> planned = new ArrayList<>();
-    public final List<Object> kept = new ArrayList<>();
-    /** Whether the member may not send for the moment. */
+    public final List<Long> timers = new ArrayList<>();
+    public final List<Object> persisted = new ArrayList<>();
+    /** Whether the send limit is reached. */
     public boolean full;
-    /** Whether the disk is full for the moment. */
+    /** Whether writes to disk fail. */
     public boolean failing;
 
     @Override
@@ -31,17 +31,17 @@ public final class Desk implements ElectionHost {
 
     @Override
     public void schedule(long delayNanos, long token) {
-        planned.add(token);
+        timers.add(token);
     }
 
     @Override
-    public boolean keep(long term, long vote) {
-        return !failing && kept.add(List.of(term, vote));
+    public boolean persist(long term, long vote) {
+        return !failing && persisted.add(List.of(term, vote));
     }
 
     @Override
-    public boolean keep(Configuration configuration) {
-        return !failing && kept.add(configuration);
+    public boolean persist(Configuration configuration) {
+        return !failing && persisted.add(configuration);
     }
 
     @Override
@@ -53,17 +53,17 @@ public final class Desk implements ElectionHost {
         sent.clear();
         sentTo.clear();
         events.clear();
-        planned.clear();
-        kept.clear();
+        timers.clear();
+        persisted.clear();
     }
 
-    /** Returns the token of the timer that is waited for. */
+    /** Returns the token of the latest timer. */
     public long token() {
-        return planned.getLast();
+        return timers.getLast();
     }
 
-    /** Returns why messages were refused since the desk was cleared. */
-    public List<ElectionRefusal> refusals() {
+    /** Returns the rejection reasons since the last {@link #clear}. */
+    public List<ElectionRefusal> rejections() {
         return events.stream()
                 .filter(event -> event instanceof ElectionEvent.Refused)
                 .map(event -> ((ElectionEvent.Refused) event).reason())

@@ -1,0 +1,109 @@
+package io.murmur.hierarchical.reshape;
+
+import io.murmur.hierarchical.group.ValueInterner;
+import io.murmur.hierarchical.wire.TreeCodec;
+import io.murmur.hierarchical.wire.TreeMessage;
+import io.murmur.protocol.host.Reply;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Retains the orders that dissolved recent groups, to redirect agents that still use their ids. */
+final class DissolvedGroups {
+    private static final int RETAINED_MAX = 16;
+    /** The maximum number of groups in one redirect: the agent's own and its successors. */
+    private static final int FOLLOWED_MAX = 5;
+
+    private final ValueInterner interner;
+    private Map<Long, List<TreeMessage>> dissolved = Collections.emptyMap();
+
+    /**
+     * Starts empty.
+     *
+     * @param interner deduplicates orders among the agents of one host
+     */
+    DissolvedGroups(ValueInterner interner) {
+        this.interner = interner;
+    }
+
+    /** Records an order that dissolved a group. */
+    void remember(long group, TreeMessage order) {
+        List<TreeMessage> known = dissolved.getOrDefault(group, List.of());
+        if (known.isEmpty() || (listsFounders(order) && !known.contains(order))) {
+            List<TreeMessage> more = new ArrayList<>(known);
+            more.add(interner.shared(order));
+            put(group, List.copyOf(more));
+        }
+    }
+
+    /** Returns whether an order lists founders. Without them, one order describes both halves. */
+    private static boolean listsFounders(TreeMessage order) {
+        return order instanceof TreeMessage.Split founding
+                && founding.founders().size() > 0;
+    }
+
+    private void put(long group, List<TreeMessage> orders) {
+        if (dissolved.isEmpty()) {
+            dissolved = new LinkedHashMap<>();
+        }
+        dissolved.put(group, orders);
+        if (dissolved.size() > RETAINED_MAX) {
+            dissolved.remove(dissolved.keySet().iterator().next());
+        }
+    }
+
+    /** Returns a split order for either half of a group, or null. */
+    TreeMessage.@Nullable Split split(long group) {
+        List<TreeMessage> known = dissolved.getOrDefault(group, List.of());
+        return !known.isEmpty() && known.getFirst() instanceof TreeMessage.Split order ? order : null;
+    }
+
+    /** Returns whether a group is known to be dissolved. */
+    boolean contains(long group) {
+        return dissolved.containsKey(group);
+    }
+
+    /**
+     * If a group is dissolved, sends the agent the order that dissolved it, and those that dissolved its successors.
+     * Returns whether it is dissolved.
+     */
+    boolean redirect(long group, long agent, Reply reply) {
+        List<Long> followed = new ArrayList<>(List.of(group));
+        for (int i = 0; i < Math.min(followed.size(), FOLLOWED_MAX); i++) {
+            @Nullable List<TreeMessage> known = dissolved.get(followed.get(i));
+            if (known != null) {
+                TreeMessage order = orderFor(known, agent);
+                reply.say(TreeCodec.wrap(order));
+                followed.addAll(successors(order));
+            }
+        }
+        return dissolved.containsKey(group);
+    }
+
+    private static List<Long> successors(TreeMessage order) {
+        return switch (order) {
+            case TreeMessage.Split founding ->
+                List.of(founding.half().group(), founding.other().group());
+            case TreeMessage.Merge merger -> List.of(merger.into().group());
+            default -> List.of();
+        };
+    }
+
+    /**
+     * Picks the order to send. A founder needs the one that lists it. If both are known and neither lists the agent,
+     * the brief form suffices.
+     */
+    private static TreeMessage orderFor(List<TreeMessage> known, long agent) {
+        for (TreeMessage order : known) {
+            if (order instanceof TreeMessage.Split founding
+                    && founding.founders().contains(agent)) {
+                return order;
+            }
+        }
+        TreeMessage any = known.getFirst();
+        return known.size() > 1 && any instanceof TreeMessage.Split founding ? founding.brief() : any;
+    }
+}
